@@ -30,7 +30,18 @@ function updateSoon(): void {
   timer = window.setTimeout(update, PAUSE_MS)
 }
 
+const toCurrentFragment = (): string => toFragment({ text: editor.text(), request: input.value })
+
+/** Keeps a link in the address bar current, so that a reload does not drop later edits. */
+function updateLink(): void {
+  const linked = fromFragment(location.hash)
+  if (!linked || toFragment(linked) === toCurrentFragment()) return
+  history.replaceState(null, '', toCurrentFragment())
+  byId('shared').textContent = 'Copy the link again to share your changes.'
+}
+
 function update(): void {
+  updateLink()
   const file = { uri: 'playground.yaml', text: editor.text() }
   const problems = check([file], { presets: ['security', 'tidy'] })
   const shown = problems.slice(0, MAX_PROBLEMS)
@@ -59,7 +70,7 @@ function load({ text, request }: Question): void {
 }
 
 async function share(): Promise<void> {
-  history.replaceState(null, '', toFragment({ text: editor.text(), request: input.value }))
+  history.replaceState(null, '', toCurrentFragment())
   try {
     await navigator.clipboard.writeText(location.href)
     byId('shared').textContent = 'Copied. The link contains the whole text.'

@@ -103,6 +103,18 @@ test('The playground answers about pasted text, and shares it by a link without 
   assert.deepEqual(other.requests, requests)
 })
 
+test('The playground says that a copied link is outdated, and a reload keeps the later edits', async () => {
+  const { page, verdict } = await open('playground/')
+  await page.getByRole('button', { name: 'Copy link' }).click()
+  await page.locator('#shared', { hasText: 'the whole text' }).waitFor()
+  await page.getByRole('textbox', { name: 'Manifests' }).press('Control+a')
+  await page.keyboard.insertText('apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: RequestResponse }]')
+  await page.locator('#shared', { hasText: 'Copy the link again' }).waitFor()
+  await page.reload()
+  await verdict('✓ Logged at level RequestResponse')
+  assert.equal(await page.locator('#shared').textContent(), 'Nothing leaves your browser.')
+})
+
 test('The playground shows a leaning with its reason, and then what was not read', async () => {
   const { page, verdict } = await open('playground/')
   const files = [...editorFiles('many-rules'), ...editorFiles('remote-chart/workspace')]
