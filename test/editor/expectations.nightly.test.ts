@@ -55,6 +55,26 @@ test('Add as Test writes a comment into an audit policy if another one is invali
   })
 })
 
+const AUDIT_POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n'
+
+test.each<{ file: string; files: Record<string, string>; edited: string }>([
+  { file: 'role.yaml', files: { 'role.yaml': ROLE }, edited: CONFIG },
+  {
+    file: 'audit.yaml',
+    files: { 'audit.yaml': AUDIT_POLICY, 'old.yaml': AUDIT_POLICY.replace('v1', 'v1beta1') },
+    edited: 'audit.yaml',
+  },
+])('a double click on Add as Test adds one test to $edited, and shows no error', ({ file, files, edited }) =>
+  inWindow({ folder: folderWith(files), file, size }, async code => {
+    await code.explainText(REQUEST)
+    await code.form.whenFocused('Who')
+    await code.answerButton('Add as Test').dblclick()
+    await seeGutter(code, ['passed'])
+    await eventually(() => assert.equal(readFileSync(join(code.folder, edited), 'utf8').split(REQUEST).length, 2))
+    assert.deepEqual(await code.notifications(), [])
+  }),
+)
+
 test('a person adds an answer as a test, breaks it in another file, and follows its link', async () => {
   await inWindow({ folder: folderWith({ 'role.yaml': ROLE }), file: 'role.yaml', size }, async code => {
     await code.explainText(REQUEST)

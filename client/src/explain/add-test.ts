@@ -16,8 +16,9 @@ import type {
   ProposeParams,
   ProposeResult,
 } from '../../../server/src/lsp/protocol.ts'
-import { rewriteConfiguration } from '../base/apply-files.ts'
+import { describeChangedFile, rewriteConfiguration } from '../base/apply-files.ts'
 import { notify } from '../base/notifications.ts'
+import { serializeRuns } from '../base/serially.ts'
 import type { Server } from '../server/server.ts'
 import { type Explained, findDecidingExplanation } from './explained.ts'
 import { ANSWER_COMMANDS } from './page.ts'
@@ -53,15 +54,18 @@ export function offerAddingTest(
     showButton(result && 'reason' in result ? { isShown: true, ...result } : { isShown: Boolean(result) })
   }
 
+  async function addProposal(): Promise<void> {
+    const latestProposal = await proposal
+    if (!latestProposal) return
+    if ('reason' in latestProposal) notify('information', latestProposal.reason)
+    else if (latestProposal.comment) await addComment(server, latestProposal.expectation, latestProposal.comment)
+    else await addTest(server, latestProposal)
+  }
+
+  // The two edits of a double click would collide. One after the other, the second finds the test and adds nothing.
   context.subscriptions.push(
     session.onDidChange(update),
-    commands.registerCommand(ANSWER_COMMANDS.addAsTest, async () => {
-      const latestProposal = await proposal
-      if (!latestProposal) return
-      if ('reason' in latestProposal) notify('information', latestProposal.reason)
-      else if (latestProposal.comment) await addComment(server, latestProposal.expectation, latestProposal.comment)
-      else await addTest(server, latestProposal)
-    }),
+    commands.registerCommand(ANSWER_COMMANDS.addAsTest, serializeRuns(addProposal)),
   )
 }
 
@@ -92,11 +96,13 @@ async function addComment(server: Server, expectation: string, place: { uri: str
   const document = await workspace.openTextDocument(server.uriOf(place.uri))
   const { uri, isDirty } = document
   const comment = `# expect: ${expectation}`
-  if (place.line > 0 && document.lineAt(place.line - 1).text === comment) return
+  // Until the answer is renewed, the proposal names the line that an added comment has taken.
+  const nearbyText = document.getText(new Range(Math.max(place.line - 1, 0), 0, place.line + 1, 0))
+  if (nearbyText.split(/\r?\n/).includes(comment)) return
   const range = new Range(place.line, 0, place.line, comment.length)
   const edit = new WorkspaceEdit()
   edit.insert(uri, range.start, `${comment}\n`)
-  await workspace.applyEdit(edit)
+  if (!(await workspace.applyEdit(edit))) return void notify('error', describeChangedFile())
   if (!isDirty) await document.save()
   await revealRange(String(uri), range)
 }
