@@ -42,7 +42,7 @@ test('merges that multiply come to an end', () => {
 
 test('an anchor inside itself is rejected, and its alias has no value', () => {
   const { root, problems } = parseDocument('a: &a [*a]\n')
-  assert.equal(problems[0]?.message, "anchor 'a' value contains itself")
+  assert.equal(problems[0]?.message, 'anchor value contains itself')
   assert.deepEqual(nodeToValue(root), { a: [null] })
 })
 

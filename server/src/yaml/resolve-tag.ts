@@ -34,7 +34,7 @@ function classify(tag: string, text: string): Resolved {
   return { type: 'str', value: text }
 }
 
-/** The value of a scalar with a tag ("tag:yaml.org,2002:int"), or go-yaml's error. Other tags result in a string. */
+/** The value of a scalar with a tag ("tag:yaml.org,2002:int"), or go-yaml's error without the text. Other tags result in a string. */
 export function resolveTaggedScalar(uri: string, text: string): { value: ScalarValue } | { error: string } {
   const tag = uri.startsWith(PREFIX) ? uri.slice(PREFIX.length) : ''
   if (tag === 'binary') {
@@ -43,7 +43,7 @@ export function resolveTaggedScalar(uri: string, text: string): { value: ScalarV
   }
   if (tag === 'str' || !RESOLVABLE.has(tag)) return { value: text }
   const { type, value } = classify(tag, text)
-  return type === tag ? { value } : { error: `cannot decode !!${type} \`${text}\` as a !!${tag}` }
+  return type === tag ? { value } : { error: `cannot decode !!${type} as a !!${tag}` }
 }
 
 const DATE = /^([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})/

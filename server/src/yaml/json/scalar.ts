@@ -38,7 +38,7 @@ function scanWord(c: JsonCursor, errorContext: string): ScalarNode {
   if (literal !== undefined) return node(start, c.pos, 'plain', text, literal)
   const number = NUMBER.test(text) ? Number(text) : Number.NaN
   if (Number.isFinite(number)) return node(start, c.pos, 'plain', text, number)
-  if (NUMBER.test(text)) reportJsonError(c, `cannot unmarshal number ${text}`, start, c.pos)
+  if (NUMBER.test(text)) reportJsonError(c, 'cannot unmarshal number', start, c.pos)
   else
     reportJsonError(
       c,

@@ -111,14 +111,17 @@ export function addNull(builder: Builder, at: number, properties: Properties | u
   attach(builder, node, properties?.start ?? offset)
 }
 
-/** Adds an alias, and reports an unknown or cyclic anchor. `suspicious` enables the checks in decode.ts. */
+/**
+ * Adds an alias, and reports an unknown or cyclic anchor. Unlike in go-yaml, the message has no name, because that can be a
+ * password that starts with "*". `suspicious` enables the checks in decode.ts.
+ */
 export function addAlias(builder: Builder, token: Token): void {
   const { start, end, text: name } = token
   let anchoredNode = builder.anchors.get(name)
   builder.suspicious = true
-  if (anchoredNode === undefined) builder.problems.push({ message: `unknown anchor '${name}' referenced`, start, end })
+  if (anchoredNode === undefined) builder.problems.push({ message: 'unknown anchor referenced', start, end })
   else if (builder.openAnchored.has(anchoredNode)) {
-    builder.decodeProblems.push({ message: `anchor '${name}' value contains itself`, start, end })
+    builder.decodeProblems.push({ message: 'anchor value contains itself', start, end })
     anchoredNode = undefined
   }
   attach(builder, { type: 'alias', start, end, tag: undefined, anchor: undefined, name, target: anchoredNode }, start)
