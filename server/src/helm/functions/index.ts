@@ -14,7 +14,7 @@ import { defineFunction, type Functions, type TemplateFunction } from './signatu
 import { baseName, STRING_FUNCTIONS } from './strings.ts'
 import { URL_FUNCTIONS } from './urls.ts'
 
-const versionOf = (text: string) => parseSemanticVersion(text) ?? failRendering(`"${text}" is not a semantic version`)
+const versionOf = (text: string) => parseSemanticVersion(text) ?? failRendering('the text is not a semantic version')
 
 function semver(text: string): Dict {
   const { numbers, prerelease, metadata } = versionOf(text)
@@ -28,7 +28,7 @@ function semverCompare(constraint: string, text: string): boolean {
   const version = versionOf(text)
   // Each comparison in the constraint reads the whole pre-release.
   spendCharacters(constraint.length * version.prerelease.length)
-  return satisfiesConstraint(version, constraint) ?? failRendering(`"${constraint}" is not a version constraint`)
+  return satisfiesConstraint(version, constraint) ?? failRendering('the text is not a version constraint')
 }
 
 const ALL: Functions = {

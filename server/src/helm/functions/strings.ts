@@ -70,7 +70,7 @@ const toStrings = (value: Value): string[] => stringifyNonNull(isList(value) ? v
  * digits, punctuation and repeated separators.
  */
 function wordsOf(text: string): string[] {
-  if (/[^\w -]|\d[A-Za-z]|[_ -]{2}|^[_ -]|[_ -]$/.test(text)) failAsUnsupported(`changing the case of "${text}"`)
+  if (/[^\w -]|\d[A-Za-z]|[_ -]{2}|^[_ -]|[_ -]$/.test(text)) failAsUnsupported('changing the case of this text')
   return text.split(/[_ -]|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
 }
 
@@ -159,7 +159,7 @@ export const STRING_FUNCTIONS: Functions = {
   kebabcase: defineFunction('s', text => wordsOf(text).join('-').toLowerCase()),
   snakecase: defineFunction('s', text => wordsOf(text).join('_').toLowerCase()),
   camelcase: defineFunction('s', text =>
-    (/[A-Z]{2}/.test(text) ? failAsUnsupported(`camelcase of "${text}"`) : wordsOf(text))
+    (/[A-Z]{2}/.test(text) ? failAsUnsupported('camelcase of this text') : wordsOf(text))
       .map(word => word.charAt(0).toUpperCase() + word.slice(1))
       .join(''),
   ),

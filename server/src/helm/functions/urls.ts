@@ -9,7 +9,7 @@ function parseUrl(url: string): Value {
   const parts =
     /^(?:([a-z][a-z\d+.-]*):(?=\/\/))?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s.exec(url)
   const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] = parts ?? []
-  if (/[%\s]/.test(url) || /^[^/]*:/.test(path)) failAsUnsupported(`urlParse of "${url}"`)
+  if (/[%\s]/.test(url) || /^[^/]*:/.test(path)) failAsUnsupported('urlParse of this URL')
   const hostname = host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1')
   return createDict({ scheme, host, hostname, path, query, opaque: '', fragment, userinfo })
 }
@@ -40,7 +40,7 @@ function partOf(parts: Dict, key: string): string {
  */
 function formatUserinfo(userinfo: string): string {
   if (userinfo === '') return ''
-  if (/[^\w.:~!$&'()*+,;=@\ue000-]/.test(userinfo)) failAsUnsupported(`urlJoin with the userinfo "${userinfo}"`)
+  if (/[^\w.:~!$&'()*+,;=@\ue000-]/.test(userinfo)) failAsUnsupported('urlJoin with this userinfo')
   const colon = userinfo.indexOf(':')
   const nameAndPassword = colon < 0 ? [userinfo] : [userinfo.slice(0, colon), userinfo.slice(colon + 1)]
   return `${nameAndPassword.map(text => escapePart(text, 'user')).join(':')}@`
