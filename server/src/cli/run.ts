@@ -13,7 +13,7 @@ import {
   findMistake,
   formatWithDownload,
   guessCommand,
-  hideUrlCredentials,
+  hideSecretsInWords,
   isUrl,
 } from './arguments/near-misses.ts'
 import { createCompletionCommand, createHelpCommand, versionCommand } from './commands/about.ts'
@@ -117,7 +117,7 @@ function describeUnknownCommand(word: string, rest: readonly string[], cwd: stri
   const names = COMMANDS.map(({ name }) => name)
   const [guess, ...args] = guessCommand([word, ...rest], names, cwd) ?? []
   const command = findCommand(guess)
-  const shownWord = hideUrlCredentials(word)
+  const [shownWord] = hideSecretsInWords([word])
   // A suggestion with control characters could not be printed as it has to be typed.
   if (!command || toPrintableLine(word) !== word)
     return new CommandError(`unknown command ${shownWord}. Commands: ${names.join(', ')}.`)

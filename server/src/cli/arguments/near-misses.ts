@@ -7,6 +7,7 @@ import { formatCommandLine, quoteForShell } from '../../base/shell.ts'
 import { listOr } from '../../base/wording.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { LINE_VERBS } from '../../request/line/verb-line.ts'
+import { maskSetArgument } from '../../workspace/charts/chart-target.ts'
 import { type OptionToken, splitOptionValue, type Token, wordsOfToken } from './arguments.ts'
 import { type Command, CommandError } from './command.ts'
 import { listSpellings, type Options, takesValue } from './declaration.ts'
@@ -189,11 +190,25 @@ function moveCommandFirst(args: readonly string[], names: readonly string[]): st
 export const isUrl = (word: string): boolean => /^https?:\/\//.test(word)
 
 /** Hides the credentials of a URL argument, because errors end up in CI logs. A quoted request is left as typed. */
-export const hideUrlCredentials = (word: string): string => (/^\S*:\/\/\S*$/.test(word) ? hideCredentials(word) : word)
+const hideUrlCredentials = (word: string): string => (/^\S*:\/\/\S*$/.test(word) ? hideCredentials(word) : word)
+
+/** Matches --set and Helm's similar options, also with a typo at the end. The group is the argument after "=". */
+const SET_OPTION = /^--?set[\w-]*(?:=(.*))?$/s
+
+/** Hides what can be secret in the words of a command line: the credentials of URLs, and the values of --set. */
+export const hideSecretsInWords = (words: readonly string[]): string[] =>
+  words.map((word, i) => {
+    const previous = SET_OPTION.exec(words[i - 1] ?? '')
+    const argument = previous && previous[1] === undefined ? word : SET_OPTION.exec(word)?.[1]
+    return argument ? word.slice(0, -argument.length) + maskSetArgument(argument) : hideUrlCredentials(word)
+  })
+
+/** Formats a command line that repeats the user's words. */
+export const formatTypedCommand = (words: readonly string[]): string => formatCommandLine(hideSecretsInWords(words))
 
 /** Formats a suggested command line. If a PATH is a URL, the suggestion pipes it in with curl. */
 export function formatWithDownload(args: readonly string[], url: string | undefined): string {
-  if (url === undefined) return formatCommandLine(args.map(hideUrlCredentials))
+  if (url === undefined) return formatTypedCommand(args)
   const pipedArgs = args.map(word => (word.endsWith(url) ? word.replace(url, '-') : word))
   return `curl -fsSL ${quoteForShell(hideCredentials(url))} | ${formatWithDownload(pipedArgs, undefined)}`
 }

@@ -12,7 +12,7 @@ import { isErrorText } from '../../request/parse-request.ts'
 import { parseFileDescriptor, type Token, tokenize, wordsOfToken } from '../arguments/arguments.ts'
 import { CommandError } from '../arguments/command.ts'
 import type { CliArguments, Options } from '../arguments/declaration.ts'
-import { createSuggestion } from '../arguments/near-misses.ts'
+import { createSuggestion, formatTypedCommand } from '../arguments/near-misses.ts'
 
 /** The parts of a request that "kubectl auth can-i" has as options. */
 export const REQUEST_OPTIONS = {
@@ -76,7 +76,7 @@ export function extractRequest(tokens: readonly Token[], command: string, option
     const correctedWords = tokens.flatMap(token => [...(token === path ? ['-f'] : []), ...wordsOfToken(token)])
     throw createSuggestion(
       'after a request without quotes, a path needs -f.',
-      formatCommandLine([command, ...correctedWords]),
+      formatTypedCommand([command, ...correctedWords]),
     )
   }
   const requestTokens = [...words.slice(start), ...tokens.filter(token => hasName(token, 'namespace'))]
@@ -119,7 +119,7 @@ function rejectCanI(tokens: readonly Token[], command: string): void {
   const prefix = words.slice(0, words[0]?.value === 'auth' ? 2 : 1)
   if (prefix.at(-1)?.value !== 'can-i') return
   const meant = tokens.flatMap(token => (prefix.some(word => word === token) ? [] : wordsOfToken(token)))
-  throw createSuggestion('a request starts with its verb.', formatCommandLine([command, ...meant]))
+  throw createSuggestion('a request starts with its verb.', formatTypedCommand([command, ...meant]))
 }
 
 /** Converts the request options, such as --as, back to arguments. */
