@@ -6,6 +6,7 @@ import {
   statusOfExpectation,
   type View,
 } from '../check/report.ts'
+import { withoutConfidentialFixes } from './confidential.ts'
 import { formatGithubReport } from './github.ts'
 import { formatJsonOutput } from './json.ts'
 import { formatJunitReport } from './junit.ts'
@@ -27,14 +28,14 @@ export const CHECK_FORMATS = Object.keys(checkFormats) as CheckFormatName[]
 
 /** For programs: the problems as the library returns them. */
 export function formatJsonReport(
-  { kubernetesVersion, problems, files, documents, expectations, assumedEmpty }: CheckReport,
+  { kubernetesVersion, problems, texts, files, documents, expectations, assumedEmpty }: CheckReport,
   view: View = { color: false },
 ): string {
   return formatJsonOutput(
     {
       whichrule: VERSION,
       kubernetesVersion,
-      problems,
+      problems: withoutConfidentialFixes(problems, texts),
       files: files.length,
       documents: documents(),
       ...(expectations.length > 0 && { expectations: expectations.map(toJsonExpectation) }),

@@ -4,9 +4,7 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
-import { createReader } from '../../objects/struct-reader.ts'
 import { SEVERITIES } from '../../rules/severity.ts'
-import { parseStream } from '../../yaml/parse/stream.ts'
 import {
   type CheckReport,
   describeSkippedExpectations,
@@ -16,6 +14,7 @@ import {
 } from '../check/report.ts'
 import type { NameObject } from '../input/group.ts'
 import { createPaint, type Paint } from '../terminal/color.ts'
+import { createConfidentialLineTest } from './confidential.ts'
 import { extractExcerpt, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
@@ -54,7 +53,7 @@ export function formatProblemBlocks(
   nameObject?: NameObject,
 ): string {
   const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
-  const isInSecret = createSecretTest(texts)
+  const isConfidentialLine = createConfidentialLineTest(texts)
   const groups = groupBy(problems, ({ severity, rule, message }) => `${severity} ${rule} ${message}`)
   const repeatsByFirst = new Map(Array.from(groups.values(), group => [group[0], group.length - 1]))
   return problems
@@ -64,24 +63,13 @@ export function formatProblemBlocks(
       if (repeats === undefined) return isPrintedOnce ? [] : repeat(problem, paint, nameObject)
       return block(
         problem,
-        isInSecret(problem) ? undefined : linesOf(problem.uri),
+        isConfidentialLine(problem.uri, problem.range.start.line) ? undefined : linesOf(problem.uri),
         isPrintedOnce ? repeats : 0,
         paint,
         nameObject,
       )
     })
     .join('\n')
-}
-
-/**
- * Creates a test for problems in a Secret, whose Helm values must not reach a log. An audit policy in a Secret is quoted like
- * any other.
- */
-function createSecretTest(texts: ReadonlyMap<string, string>): (problem: Problem) => boolean {
-  const listKinds = memoize((uri: string) =>
-    parseStream(texts.get(uri) ?? '').documents.map(({ document }) => createReader(document.root, []).text('kind')),
-  )
-  return ({ uri, document, kind }) => kind !== 'audit-policy' && listKinds(uri)[document] === 'Secret'
 }
 
 const repeat = (problem: Problem, paint: Paint, nameObject?: NameObject): string =>
