@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { applyPatch, parsePatch } from 'diff'
 import { test } from 'vitest'
 import table from '../cases/changes/allow.json' with { type: 'json' }
 import { watchWorkspace } from './workspace.ts'
@@ -22,8 +23,16 @@ function project(id: string, change = (text: string): string | Buffer => text) {
   const asked = `${log ? '--requests - <asked.txt' : '"$(cat asked.txt)"'} ${args.join(' ')}`
   const read = (name: string) => readFileSync(workspace.path(name), 'utf8')
   const allow = (options = '') => workspace.run(`whichrule allow ${asked} ${options}`)
-  const edited = (options = ''): { uri: string; text: string }[] =>
-    JSON.parse(allow(`--format json ${options}`).stdout).edits[0].files
+  const edited = (options = ''): { uri: string; text: string }[] => {
+    const edit: { files: { uri: string }[]; patch: string } = JSON.parse(allow(`--format json ${options}`).stdout)
+      .edits[0]
+    const patches = parsePatch(edit.patch)
+    return edit.files.map(({ uri }, i) => {
+      const text = applyPatch(uri in files ? read(uri) : '', patches[i] ?? '', { autoConvertLineEndings: false })
+      assert.ok(text)
+      return { uri, text: text.replace(/^\ufeff/, '') }
+    })
+  }
   return { ...workspace, files, read, allow, edited }
 }
 

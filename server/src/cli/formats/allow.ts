@@ -2,7 +2,7 @@
  * Formats the output of `allow`. All prose is printed as comments, so that the output can be piped to git apply or
  * kubectl apply.
  */
-import type { Allowance } from '../../api/allow.ts'
+import type { Allowance, AllowEdit } from '../../api/allow.ts'
 import {
   formatAllowedIn,
   formatCommentLine,
@@ -48,4 +48,18 @@ export function formatAllowance(
   ]
     .filter(Boolean)
     .join('\n')
+}
+
+/** Formats the result as JSON. Each edit has a patch instead of the new texts, because other lines of a file can be secret. */
+export function formatAllowanceJson(
+  allowance: Allowance,
+  listChanges: (edit: AllowEdit) => FileChange[],
+  { cwd }: Terminal,
+): string {
+  const edits = allowance.edits.map(edit => ({
+    ...edit,
+    files: edit.files.map(({ uri }) => ({ uri })),
+    patch: formatPatch(listChanges(edit), { cwd, color: false }),
+  }))
+  return `${JSON.stringify({ ...allowance, edits })}\n`
 }
