@@ -10,7 +10,7 @@ import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasSameValue } from '../../yaml/same-content.ts'
-import type { Node } from '../../yaml/tree.ts'
+import type { Entry, Node } from '../../yaml/tree.ts'
 
 /**
  * The only input whose old and new text a diff prints. For other inputs it prints only the keys, because values can be
@@ -105,9 +105,13 @@ function listLeaves(name: string, root: Node | undefined): Leaf[] {
     // values.
     const isEmptyMap = value.type === 'mapping' && value.entries.length === 0 && path !== ''
     if (value.type !== 'mapping' || isEmptyMap) leaves.push({ path, value })
+    else if (value.entries.some(lacksColon)) leaves.push({ path: path || 'values', value })
     else
       for (const field of fieldsOf(value).all)
         nodes.push({ path: [path, field.key].filter(Boolean).join('.'), node: field.value })
   }
   return leaves
 }
+
+/** Error recovery reads a line without a colon as a key, but it can be a part of a password. */
+const lacksColon = ({ key, value }: Entry): boolean => value.start === key.end
