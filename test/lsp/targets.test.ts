@@ -148,7 +148,7 @@ test('Charts are rendered for the configured version of Kubernetes', async () =>
   const file = 'shop/templates/version.yaml'
   const { current } = await openChart({
     '.whichrule.yaml': 'kubernetesVersion: "1.31"\n',
-    [file]: '{{ fail .Capabilities.KubeVersion.Minor }}',
+    [file]: '{{ if eq .Capabilities.KubeVersion.Minor "31" }}{{ fail "minor 31" }}{{ end }}',
   })
   assert.match((await current(file)).gaps.join(), /\b31\b/)
 })

@@ -69,12 +69,12 @@ export const ingressPolicy = (place: string, app: string, rules = ''): string =>
     `spec:\n  podSelector: { matchLabels: { app: ${app} } }\n  ingress: [${rules}]`,
   )
 
-/** An overlay that changes the objects that `patchTarget` selects in an unknown way, because "copy" is not evaluated. */
+/** An overlay that changes the objects that `patchTarget` selects in an unknown way, because "$patch: replace" is not evaluated. */
 export const uncertainOverlay = (objects: string, patchTarget: string): Files =>
   overlay(
     'prod',
     objects,
-    `patches: [{ target: { ${patchTarget} }, patch: '[{"op": "copy", "from": "/metadata/annotations", "path": "/metadata/labels"}]' }]`,
+    `patches: [{ target: { ${patchTarget} }, patch: '{$patch: replace, kind: Any, metadata: {name: any}}' }]`,
   )
 
 /** The HelmRelease "web", whose chart is not in the files. */

@@ -21,7 +21,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
     'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble re2js',
   rules: 'api base kubernetes analyzers',
   config: 'api base yaml kubernetes request rules',
-  workspace: 'api base yaml helm kubernetes objects cluster request analyzers diff',
+  workspace: 'api base yaml helm kubernetes objects cluster request analyzers config diff',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',

@@ -7,9 +7,10 @@ import { type Files, folderWith, runIn } from '../../support/cli/in-process.ts'
 
 const chart = (name: string, rest = '') => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n${rest}`
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, namespace: shop}\n'
-const PRINTS_VALUES = {
+/** The chart fails with the marker if it gets the outside file as values. */
+const DETECTS_VALUES = {
   'repo/chart/Chart.yaml': chart('shop'),
-  'repo/chart/templates/a.yaml': '{{ fail (toJson .Values) }}',
+  'repo/chart/templates/a.yaml': '{{ if .Values.token }}{{ fail "CANARY" }}{{ end }}',
 }
 const OUTSIDE = {
   'outside/kubeconfig': 'token: CANARY\n',
@@ -28,10 +29,10 @@ interface Attack {
 
 const ATTACKS: Record<string, Attack> = {
   'values in the configuration': {
-    files: { ...PRINTS_VALUES, ...defining('{helm: chart, values: [../outside/kubeconfig]}') },
+    files: { ...DETECTS_VALUES, ...defining('{helm: chart, values: [../outside/kubeconfig]}') },
   },
   'values of a target that is named': {
-    files: { ...PRINTS_VALUES, ...defining('{helm: chart, values: [../outside/kubeconfig]}') },
+    files: { ...DETECTS_VALUES, ...defining('{helm: chart, values: [../outside/kubeconfig]}') },
     args: ['--target', 'prod'],
   },
   'a chart in the configuration': { files: defining('{helm: ../outside/chart}') },
@@ -43,7 +44,7 @@ const ATTACKS: Record<string, Attack> = {
     },
     args: ['--helm', 'chart'],
   },
-  'a linked values.yaml': { files: PRINTS_VALUES, links: { 'chart/values.yaml': '../../outside/kubeconfig' } },
+  'a linked values.yaml': { files: DETECTS_VALUES, links: { 'chart/values.yaml': '../../outside/kubeconfig' } },
   'a linked manifest': { files: { 'repo/a.yaml': ACCOUNT }, links: { 'b.yaml': '../outside/account.yaml' } },
   'a linked folder': { files: { 'repo/a.yaml': ACCOUNT }, links: { more: '../outside' } },
   'a linked kustomization': {
@@ -51,7 +52,7 @@ const ATTACKS: Record<string, Attack> = {
     links: { 'kustomization.yaml': '../outside/kustomization.yaml' },
   },
   'a link into .git': {
-    files: { ...PRINTS_VALUES, 'repo/.git/config': 'token: CANARY\n' },
+    files: { ...DETECTS_VALUES, 'repo/.git/config': 'token: CANARY\n' },
     links: { 'chart/values.yaml': '../.git/config' },
   },
 }
@@ -88,7 +89,7 @@ test('a configuration that is a link out of the repository is not read', async (
 
 test('a link in a work tree does not lead out of it, even if the command line names the link', async () => {
   const links = { deploy: '../outside', 'prod.yaml': '../outside/kubeconfig' }
-  const repository = createRepository({ files: { ...PRINTS_VALUES, 'outside/.git/HEAD': '' }, links })
+  const repository = createRepository({ files: { ...DETECTS_VALUES, 'outside/.git/HEAD': '' }, links })
   const commands = [
     'served deploy',
     'served deploy/account.yaml',
@@ -112,7 +113,7 @@ test('a link to a parent of the current folder does not lead out of the reposito
 })
 
 test('a path that the user types can leave the repository', async () => {
-  const repository = createRepository({ files: PRINTS_VALUES })
+  const repository = createRepository({ files: DETECTS_VALUES })
   assert.match(
     (await runIn(repository, ['check', '--helm', 'chart', '--values', '../outside/kubeconfig'])).stderr,
     /CANARY/,

@@ -75,7 +75,7 @@ it('An answer is not definite if a kustomization takes in itself', () => {
     DENY,
     { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml, ../base]' },
   ]).explain(REQUEST)
-  assert.match(answer?.verdict ?? '', /^Denied by these files: .*\. Not read: .*takes in itself/)
+  assert.match(answer?.verdict ?? '', /^Denied by these files: .*\. Not read: .*it includes itself/)
 })
 
 it('Files without roles get an RBAC answer, unless an audit policy answers', () => {

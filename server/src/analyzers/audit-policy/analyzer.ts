@@ -63,6 +63,8 @@ export default defineAnalyzer<AuditPolicy>({
   },
 })
 
+const HEADER_FIELDS = ['apiVersion', 'kind', 'omitStages', 'omitManagedFields']
+
 /** With `level`, these are the fields of an audit rule. */
 const RULE_FIELDS = [
   'users',
@@ -77,12 +79,12 @@ const RULE_FIELDS = [
 
 /**
  * Recognizes an audit policy by `rules[].level`, a field that no other Kubernetes kind has. Linters have it too, so without
- * apiVersion and kind, a rule needs a real level, and must not have only another tool's fields next to it.
+ * another field of a policy, a rule needs a real level, and must not have only another tool's fields next to it.
  */
 function looksLikeAuditPolicy(root: MappingNode): boolean {
   const policy = createReader(root, [])
   const rules = policy.items('rules').flatMap(({ node }) => (node.type === 'mapping' ? createReader(node, []) : []))
-  const hasHeader = policy.keys().some(key => key === 'apiVersion' || key === 'kind')
+  const hasHeader = policy.keys().some(key => HEADER_FIELDS.includes(key))
   return rules.some(rule => {
     if (hasHeader) return rule.keys().includes('level')
     const otherKeys = rule.keys().filter(key => key !== 'level')

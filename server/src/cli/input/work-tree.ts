@@ -14,9 +14,10 @@ export function createCliWorkTreeFinder(
   const findGitRoot = createWorkTreeFinder()
   const folders = [cwd, ...passedPaths.map(path => resolve(cwd, path))]
   const open = memoize((root: string): WorkTree => {
-    const disk = openDiskTree(tree, root, findGitRoot(root) === root)
+    const disk = openDiskTree(tree, root)
     return {
       ...disk,
+      hasGit: findGitRoot(root) === root,
       listFiles: once(disk.listFiles),
       nameOf: uri =>
         isPathWithin(root, resolve(cwd, uri)) ? withForwardSlashes(relative(root, resolve(cwd, uri))) : undefined,

@@ -1,12 +1,11 @@
 /** Recognizes the files that a generator writes. An edit of such a file is lost at the generator's next run. */
 
-import { isEffectiveMarker } from '../../analyzers/rbac/analysis/markers/parse.ts'
 import { isGoFile, isGoSource } from '../../base/file-names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isIgnoredInRepository } from '../../workspace/dependents/configurations.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { findGeneratedRole, listGeneratedRoles, listMarkers, looksGenerated } from '../markers/generated-roles.ts'
+import { findGeneratedRole, hasMarkersWithoutRole, looksGenerated } from '../markers/generated-roles.ts'
 
 /** The "generated ... DO NOT EDIT" comment of Go's tools, or of `flux bootstrap`. */
 const GENERATED_LINE = /^\W*(?:Code|This manifest was) generated .*DO NOT EDIT/m
@@ -36,9 +35,7 @@ export const isInGeneratedFile = (object: KubernetesObject, snapshot: Snapshot):
  */
 export function lacksItsMarkers(role: KubernetesObject, snapshot: Snapshot): boolean {
   if (!looksGenerated(role, snapshot) || findGeneratedRole(role, snapshot)) return false
-  const claimed = new Set(snapshot.memo(listGeneratedRoles).flatMap(({ markers }) => markers.map(({ file }) => file)))
-  if (snapshot.memo(listMarkers).some(({ file, marker }) => isEffectiveMarker(marker) && !claimed.has(file)))
-    return true
+  if (hasMarkersWithoutRole(snapshot)) return true
   const workTree = snapshot.settings.findWorkTree?.(role.uri)
   const readNames = new Set(Array.from(snapshot.files.keys(), uri => workTree?.nameOf(uri)))
   const files = workTree?.listFiles() ?? []

@@ -4,20 +4,24 @@ import type { Task } from '../../base/task.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { rangeOfSpan } from '../../yaml/lines.ts'
 import { applyFixes } from './apply-fixes.ts'
-import { fixTask } from './fix-texts.ts'
+import { type FindBrokenBuild, fixTask } from './fix-texts.ts'
 
 /**
  * Returns the edits for all safe fixes of a document, relative to its first line. `check` returns the problems of a
  * text. If the fixes need several passes, the result is a single edit from the first change to the last.
  */
-export function* fixDocument(document: YamlDocument, check: (text: string) => Problem[]): Task<TextEdit[]> {
+export function* fixDocument(
+  document: YamlDocument,
+  check: (text: string) => Problem[],
+  findBrokenBuild?: FindBrokenBuild,
+): Task<TextEdit[]> {
   const before = document.text
   const problems = check(before)
   const fixes = problems.flatMap(({ fixes }) => fixes.filter(fix => fix.safe))
   if (fixes.length === 0) return []
   const uri = problems[0]?.uri ?? ''
   const checkAll = (texts: { text: string }[]) => texts.flatMap(({ text }) => check(text))
-  const { texts } = yield* fixTask([{ uri, text: before }], checkAll)
+  const { texts } = yield* fixTask([{ uri, text: before }], checkAll, { findBrokenBuild })
   const after = texts[0]?.text ?? before
   return findSinglePassEdits(uri, before, fixes, after) ?? differenceOf(document, after)
 }

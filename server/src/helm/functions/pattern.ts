@@ -4,7 +4,7 @@
  */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeLast } from '../../base/memoize.ts'
-import { failAsUnsupported, failRendering, spendCharacters, spendSteps, withoutQuotedText } from '../model/failure.ts'
+import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'
 import { compilePatternProgram, type PatternProgram } from './pattern-program.ts'
 import { containsText } from './text-search.ts'
 
@@ -86,7 +86,8 @@ function createReadAheadCounter(pattern: string, program: PatternProgram, text: 
  */
 export function* findPatternMatches(pattern: string, text: string): Generator<Match, undefined> {
   const program = compile(pattern)
-  if (program instanceof Error) failRendering(withoutQuotedText(program.message))
+  // The library's message quotes the pattern, which can be a value.
+  if (program instanceof Error) failRendering('the regular expression is invalid')
   if (!hasRequiredTexts(program, text)) return
   const { compiled } = program
   // Each instruction can run for each character, and copies the offsets of all groups.

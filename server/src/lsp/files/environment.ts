@@ -1,6 +1,7 @@
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import type { UnreadSource } from '../../features/query/missing-sources.ts'
 import type { LogReader } from '../../node/audit-log/read-log.ts'
+import type { DiskTree } from '../../node/files/disk-tree.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { DownloadResult, MissingSource } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
@@ -12,6 +13,8 @@ export interface Environment {
   configurationFor: FindConfiguration
   /** The URI of the Git work tree around a file; absent in a browser. */
   findRepository?(uri: string): string | undefined
+  /** Gives access to a whole repository, also outside of the open folders; absent in a browser. */
+  openDiskTree?(rootUri: string): DiskTree | undefined
   /** Whether writing a file changes nothing outside its repository; absent in a browser, which has no links. */
   isSafeToWrite?(uri: string): boolean
   /** The files related to the open ones; absent if only the client can read them. */

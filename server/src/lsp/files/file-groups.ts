@@ -7,6 +7,7 @@ import type { TargetDefinition } from '../../api/target.ts'
 import type { Target } from '../../config/targets.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import { type SourceFile, unreadFile } from '../../workspace/files/source-file.ts'
+import type { WorkTreeSettings } from '../../workspace/files/work-tree.ts'
 import type { TestDataSettings } from '../../workspace/project/test-data.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot/snapshot.ts'
 import { mapTargetPaths } from '../../workspace/targets/target.ts'
@@ -31,6 +32,8 @@ export interface FileGroup {
   lastBuilt?: Snapshot
 }
 
+export type RepositorySettings = TestDataSettings & WorkTreeSettings
+
 /**
  * Creates the store for the files that share a .whichrule.yaml, and are analyzed together. `put` queues a change, and
  * `snapshot` applies the queued changes. `configurationUri` is where the configuration is, or would be.
@@ -38,13 +41,13 @@ export interface FileGroup {
 export function createFileGroup(
   configurationUri: string,
   configuration: ConfigurationFile | undefined,
-  testDataSettings: TestDataSettings,
+  repositorySettings: RepositorySettings,
 ): FileGroup {
   const definitions = readTargetDefinitions(configuration).filter(
     ({ context: kubectlContext }) => kubectlContext === undefined,
   )
   const settings = {
-    ...testDataSettings,
+    ...repositorySettings,
     root: resolvePath(configurationUri, '..'),
     assumeEmpty: configuration?.config.assumeEmpty,
     targets: definitions.length > 0 ? definitions : undefined,

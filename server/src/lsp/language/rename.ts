@@ -15,6 +15,7 @@ import {
   relocateForClient,
   toLocation,
 } from './navigation.ts'
+import { createEditVerifier } from './verify-edit.ts'
 import { createEditConverter } from './workspace-edit.ts'
 
 /** Whether a position is on the name of a role, in the role or in a reference. The rename can still be refused. */
@@ -47,6 +48,8 @@ function* answerRename(text: OpenText, params: unknown): Task<FileEdits[]> {
   const cursor = yield* readCursor(text, readPositionParam(params))
   const files = computeRenameEdits(cursor, readTextParam(params, 'newName'))
   if (files instanceof Error) throw toRefusal(files.message)
+  const refusal = yield* createEditVerifier(text).findRefusal(files)
+  if (refusal) throw refusal
   return files
 }
 

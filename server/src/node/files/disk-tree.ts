@@ -11,10 +11,10 @@ import { decodeText } from './decode.ts'
 import type { FileTree } from './tree.ts'
 
 /** The part of a `WorkTree` that needs a file system. All of its paths are relative to the root. */
-export type DiskTree = Pick<WorkTree, 'hasGit' | 'listFiles' | 'findAbsence'>
+export type DiskTree = Pick<WorkTree, 'listFiles' | 'findAbsence'>
 
 /** A file that cannot be read is not reported, because it can belong to another team. A build that needs it has a gap. */
-export function openDiskTree(tree: FileTree, root: string, hasGit: boolean): DiskTree {
+export function openDiskTree(tree: FileTree, root: string): DiskTree {
   const checkPath = createPathCheck(tree, { named: [root] })
   const readPatterns = (name: string): string => {
     const path = join(root, name)
@@ -22,7 +22,6 @@ export function openDiskTree(tree: FileTree, root: string, hasGit: boolean): Dis
     return decodeText(tree.read(path, INPUT_LIMITS.smallFileBytes)).text
   }
   return {
-    hasGit,
     listFiles: () => createChartReader(tree, root, checkPath, () => {}).filesIn(''),
     findAbsence(name) {
       try {

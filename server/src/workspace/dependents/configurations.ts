@@ -5,7 +5,6 @@ import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { CONFIG_FILE, type Config } from '../../config/config.ts'
 import { compileIgnoreList } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
-import { ruleIds } from '../../rules/index.ts'
 import { isInsideFolder, joinPath, toFolderPrefix } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
 import { mapTargetPaths } from '../targets/target.ts'
@@ -15,7 +14,7 @@ const listConfigurations = (files: readonly SourceFile[]): { folder: string; con
     .filter(({ path }) => fileNameOfPath(path) === CONFIG_FILE)
     .map(({ uri, path, text }) => ({
       folder: folderOfPath(path),
-      config: readConfig({ uri, text: text() }, ruleIds).config,
+      config: readConfig({ uri, text: text() }, new Set()).config,
     }))
 
 /** Lists the configured charts and overlays, with paths from the root. */

@@ -72,7 +72,11 @@ describe('Patches of kustomize', () => {
   it('have problems that no other file can solve', () => {
     const patch = `${PATCH}oops: 1\n---\n${RBAC}\nkind: Role\nmetadata: { name: a }\nrules: [{ apiGroups: [""], resources: [pods/logs], verbs: [get] }]\n`
     const files = { ...base, 'patch.yaml': patch, 'kustomization.yaml': 'patches: [{ path: patch.yaml }]\n' }
-    assert.deepEqual(worst(files), ['patch.yaml apiserver/unknown-field', 'patch.yaml rbac/unknown-resource'])
+    assert.deepEqual(worst(files), [
+      'patch.yaml apiserver/unknown-field',
+      'patch.yaml rbac/unknown-resource',
+      'kustomization.yaml kustomize/build-fails',
+    ])
   })
   it('are recognized by $patch in any file', () => {
     const remove = `${RBAC}\nkind: ClusterRoleBinding\nmetadata: { name: viewers }\n$patch: delete\n`
@@ -177,7 +181,7 @@ subjects: [{ kind: ServiceAccount, name: gateway, namespace: sandbox }]
     }
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:prod:operator'), true)
     const loop = { ...files, 'base/kustomization.yaml': 'resources: [a.yaml, ../prod]\n' }
-    assert.deepEqual(worst(loop), [])
+    assert.deepEqual(worst(loop), ['base/kustomization.yaml kustomize/build-fails'])
   })
 })
 
