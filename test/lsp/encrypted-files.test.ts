@@ -47,7 +47,7 @@ test('A typo in an encrypted file gets no action but "Disable"', async () => {
 })
 
 const EDITS = [
-  { name: 'Fix All', kind: 'source.fixAll', marked: ROLE.replace('- get', '- G|ET') },
+  { name: 'Fix All', kind: 'source.fixAll', marked: ROLE.replace('resources:', 'reso|urce:') },
   { name: 'A refactoring', kind: 'refactor', marked: POLICY.replace('podSelector', 'pod|Selector') },
   { name: 'The repair of a syntax error', kind: 'quickfix', marked: ROLE.replace('verbs:', 'ver|bs') },
 ]

@@ -1,5 +1,6 @@
 /** Says why an edit must not be made, even if it allows the requests. */
 
+import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Versions } from '../../objects/changes.ts'
@@ -31,7 +32,7 @@ export function* explainRefusedEdit(
   const withoutMarkers = roles.find(role => lacksItsMarkers(role, snapshot))
   if (withoutMarkers)
     return describeRefusal(
-      [withoutMarkers.uri],
+      withoutMarkers.uri,
       'controller-gen seems to write it. Add a marker, or pass the folder with the markers too',
       snapshot,
     )
@@ -47,13 +48,15 @@ export function* explainRefusedTexts(
 ): Task<string | undefined> {
   const generated = [...texts.keys()].find(uri => isMarkedAsGenerated(uri, snapshot) && !editedWithSource.includes(uri))
   if (generated !== undefined)
-    return describeRefusal([generated], 'the file says that it is generated. Make the change in its source', snapshot)
+    return describeRefusal(generated, 'the file says that it is generated. Make the change in its source', snapshot)
   const broken = yield* findBrokenBuild(texts, findDependents)
-  return broken && describeRefusal(broken.uris, broken.reason, snapshot)
+  // Edits that only differ in their file get one sentence.
+  const folders = new Set(broken?.uris.map(uri => titleOfTarget(snapshot.nameOf(resolvePath(uri, '..')))))
+  return broken && `An edit in ${listAnd([...folders])} is refused, because ${broken.reason}.`
 }
 
-const describeRefusal = (uris: readonly string[], reason: string, { nameOf }: Snapshot): string =>
-  `An edit of ${listAnd(uris.map(uri => nameOf(resolvePath(uri))))} is refused, because ${reason}.`
+const describeRefusal = (uri: string, reason: string, { nameOf }: Snapshot): string =>
+  `An edit of ${nameOf(resolvePath(uri))} is refused, because ${reason}.`
 
 /**
  * Counts the objects that several applications of a cluster apply. Helm refuses to upgrade a release whose new object

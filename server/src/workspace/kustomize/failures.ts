@@ -64,7 +64,13 @@ export function findBuildFailures(kustomization: Kustomization, project: Project
   )
   const rejection =
     findRepeatedResource(kustomization, project) ??
-    (input.gaps.length > 0 ? undefined : findMissingTarget(mergePatches, input.resources, folder)) ??
+    (input.gaps.length > 0
+      ? undefined
+      : findMissingTarget(
+          mergePatches,
+          input.resources.filter(({ optional }) => optional === undefined),
+          folder,
+        )) ??
     (areObjectsKnown && !hasUnknownChange
       ? findFailedOperation(resources, folder, () => evaluatesAllFields(parents, project))
       : undefined) ??

@@ -61,6 +61,10 @@ function applyOperation(object: KubernetesObject, fields: MappingNode, origin: O
   if (op !== 'copy' && op !== 'move') return undefined
   const from = textOfField(fields, 'from')
   const source = followPointer(object.root, from)
+  // A missing key is copied as null, but only in the last step.
+  const isNull =
+    source.path.length === from.split('/').length - 2 && nodeAt(object.root, source.path)?.type === 'mapping'
+  if (!source.node && !isNull) return undefined
   const rest = op === 'move' ? write(object, { op: 'remove', pointer: from, value: undefined }, origin) : object
   return (
     rest && write({ ...object, ...rest }, { op: 'add', pointer, value: source.node }, findOrigin(object, source.path))

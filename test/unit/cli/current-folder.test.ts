@@ -1,0 +1,48 @@
+/** An edit is verified against the whole Git work tree, whichever of its folders is the current one. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, test } from 'vitest'
+import { folderWith, runIn } from '../../support/cli/in-process.ts'
+
+const RBAC = `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: loom}
+rules:
+  - {apiGroups: [""], resources: [pods], verbs: [get, get, delete]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: loom}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: loom}
+subjects: [{kind: ServiceAccount, name: loom}]
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: loom}
+`
+
+const FILES = {
+  '.git/HEAD': '',
+  'base/rbac.yaml': RBAC,
+  'base/kustomization.yaml': 'namespace: dev\nresources: [rbac.yaml]\n',
+  'dev/kustomization.yaml': 'resources: [../base]\n',
+  'prod/kustomization.yaml': `namespace: prod
+resources: [../base]
+patches: [{target: {kind: Role, name: loom}, patch: '[{"op": "remove", "path": "/rules/0/verbs/2"}]'}]
+`,
+}
+
+describe.each(['.', 'base', 'dev'])('In the folder %s', folder => {
+  test('allow names what prod gains', async () => {
+    const { stdout } = await runIn(join(folderWith(FILES), folder), ['allow', 'list secrets -n dev --as dev/loom'])
+    assert.match(stdout, /^# It also allows list and watch on secrets for prod\/loom$/m)
+  })
+
+  test('check --fix does not move the verb that prod removes', async () => {
+    const root = folderWith(FILES)
+    const { stdout } = await runIn(join(root, folder), ['check', '--fix', '--unsafe', '--preset', 'tidy'])
+    assert.match(stdout, /"get" is already in this list/)
+    assert.equal(readFileSync(join(root, 'base/rbac.yaml'), 'utf8'), RBAC)
+  })
+})
