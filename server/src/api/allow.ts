@@ -40,7 +40,7 @@ export interface AllowEdit {
   title: string
   /** The sentences of the title, without periods. The first says what the edit does. */
   sentences: string[]
-  /** The changed or added files, each with its complete new text. The command line prints a `patch` instead of these texts. */
+  /** The changed or added files, each with its complete new text. The command line omits the text of a file with a Secret or Helm values. */
   files: { uri: string; text: string }[]
   /** YAML to apply, for objects that have no safe place in the files, as with a live cluster. */
   objects?: string

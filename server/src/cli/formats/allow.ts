@@ -2,6 +2,7 @@
  * Formats the output of `allow`. All prose is printed as comments, so that the output can be piped to git apply or
  * kubectl apply.
  */
+
 import type { Allowance, AllowEdit } from '../../api/allow.ts'
 import {
   formatAllowedIn,
@@ -13,6 +14,7 @@ import {
   formatSideEffectsComment,
 } from '../../output/edit-comments.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import { hasConfidentialPart } from './confidential.ts'
 import { type FileChange, formatPatch } from './patch.ts'
 
 export const ALLOW_FORMATS = ['text', 'json'] as const
@@ -50,7 +52,7 @@ export function formatAllowance(
     .join('\n')
 }
 
-/** Formats the result as JSON. Each edit has a patch instead of the new texts, because other lines of a file can be secret. */
+/** Formats the result as JSON. Each edit has a patch, because a file with a Secret or Helm values has no `text`. */
 export function formatAllowanceJson(
   allowance: Allowance,
   listChanges: (edit: AllowEdit) => FileChange[],
@@ -58,7 +60,7 @@ export function formatAllowanceJson(
 ): string {
   const edits = allowance.edits.map(edit => ({
     ...edit,
-    files: edit.files.map(({ uri }) => ({ uri })),
+    files: edit.files.map(file => (hasConfidentialPart(file) ? { uri: file.uri } : file)),
     patch: formatPatch(listChanges(edit), { cwd, color: false }),
   }))
   return `${JSON.stringify({ ...allowance, edits })}\n`

@@ -36,6 +36,7 @@ const identifyPatch = ({ listedIn, at, operation }: AppliedPatch): string =>
   JSON.stringify([listedIn.uri, at, operation])
 
 function comparePatches(old: Resource | undefined, now: Resource): ChangedPatch | undefined {
+  if (old === now) return undefined
   const { appliedPatches: oldPatches = [] } = old ?? {}
   const { appliedPatches: newPatches = [] } = now
   // The patches of a broken object have no effect that could be kept.
@@ -61,8 +62,10 @@ function hasMovedItem(roots: Versions<MappingNode>, paths: Versions<Path>): bool
   return paths.before.some((before, depth) => {
     const after = paths.after[depth]
     if (typeof before !== 'number' || typeof after !== 'number') return false
+    const nodes = mapVersions(version => nodeAt(roots[version], paths[version].slice(0, depth)))
+    if (before === after && nodes.before === nodes.after) return false
     const lists = mapVersions(version => {
-      const list = nodeAt(roots[version], paths[version].slice(0, depth))
+      const list = nodes[version]
       return list?.type === 'sequence' ? list.items.map(({ value }) => JSON.stringify(nodeToValue(value))) : []
     })
     return lists.before[before] !== lists.after[after] && !(before === after && isEditedInPlace(lists))
