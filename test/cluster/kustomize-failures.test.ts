@@ -55,6 +55,7 @@ const OPERATIONS = [
     { op, from: '/rules/0/verbs/5', path: '/rules/0/verbs/-' },
     { op, from: '/rules/0/verbs/0', path: '/rules/1/verbs/-' },
   ]),
+  { op: 'replace', path: '', value: { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'loom' } } },
   { op: 'test', path: '/rules/0/verbs/0', value: 'get' },
   { op: 'test', path: '/rules/0/verbs/0', value: 'list' },
 ]

@@ -68,7 +68,7 @@ test('An edit of a chart names its further values file', async () => {
   const uri = uriOf('app/templates/rbac.yaml')
   client.open(RBAC, uri)
   const result = await client.connection.sendRequest(AllowRequest, { textDocument: { uri }, request: LIST })
-  assert.match(JSON.stringify(result), /It also applies with app\/values-team\.yaml/)
+  assert.match(JSON.stringify(result), /It can also apply with app\/values-team\.yaml/)
 })
 
 test('The advice for another copy says to open its file, which leads to an edit of that copy', async () => {

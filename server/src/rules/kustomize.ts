@@ -12,7 +12,8 @@ export const kustomizeRules: readonly RulePage[] = [
       ].join('\n\n'),
       exceptions: [
         'A resource, a component or the input of a generator is missing, because scripts often create those. "whichrule check" names it in a note.',
-        'Git ignores the missing patch file.',
+        'Git ignores the missing patch file, or it is in a submodule.',
+        'The patch belongs to an Argo CD Application for a tag or commit, or is for a template that asks the cluster for its APIs or objects.',
         'The patched object has an unknown change, or has a kind that Whichrule does not read.',
         'The kustomization is test data.',
       ],

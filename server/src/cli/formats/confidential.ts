@@ -11,7 +11,7 @@ import { parseStream } from '../../yaml/parse/stream.ts'
 import { documentAt } from '../../yaml/position.ts'
 
 /** These patterns search the text, because a syntax error can hide any part of the tree. */
-const SECRET = /\bkind\W+Secret(?:List)?\b|\bstringData["']?:|\/stringData\b|\bsecretGenerator\b/i
+const SECRET = /\bkind\W+Secret(?:List)?\b|\bstringData["']?:|\/stringData\b|\bpath\W+\/data\b|\bsecretGenerator\b/i
 const INLINE_VALUES = /\bvalues(?:Inline|Object|Content|\.ya?ml)["']?:|\/spec\/values\b/
 const INSTALLER = /\bkind\W+(?:HelmRelease|Application|ApplicationSet)\b/
 const INSTALLER_VALUES = /\b(?:values|parameters)["']?:/
@@ -32,7 +32,7 @@ export function isConfidential(uri: string, document: YamlDocument): boolean {
 
 /** Also true for a JSON patch, and for a policy that lacks apiVersion or kind. Values can have one such key, as in "kind: DaemonSet". */
 function isManifest({ root, text }: YamlDocument): boolean {
-  if (root?.type === 'sequence') return /\bop["']?:/.test(text) && !/\/data\b/.test(text)
+  if (root?.type === 'sequence') return /\bop["']?:/.test(text)
   const keys = createReader(root, []).keys()
   const manifestKeys = keys.filter(key => MANIFEST_KEYS.includes(key))
   return (keys.includes('apiVersion') && keys.includes('kind')) || manifestKeys.length > keys.length / 2

@@ -18,7 +18,7 @@ export function createCliWorkTreeFinder(
     return {
       ...disk,
       hasGit: findGitRoot(root) === root,
-      listFiles: once(disk.listFiles),
+      scan: once(disk.scan),
       nameOf: uri =>
         isPathWithin(root, resolve(cwd, uri)) ? withForwardSlashes(relative(root, resolve(cwd, uri))) : undefined,
       uriOf: name => withForwardSlashes(relative(cwd, resolve(root, name))),

@@ -18,18 +18,38 @@ export function adaptCandidateEdit(candidateEdit: CandidateEdit, targets: readon
 const HELM_HOOK = 'helm.sh/hook'
 const HELM_WEIGHT = 'helm.sh/hook-weight'
 const ARGO_HOOK = 'argocd.argoproj.io/hook'
+const ARGO_WAVE = 'argocd.argoproj.io/sync-wave'
 
 const readAnnotations = ({ root }: KubernetesObject): ReadonlyMap<string, string> =>
   createReader(root, []).struct('metadata')?.textMap('annotations') ?? new Map()
 
-/** A test runs after the installation, when all plain objects exist. */
+/** An early sync wave counts. A test does not, because it runs when all plain objects exist. */
 function isHook(object: KubernetesObject): boolean {
   const annotations = readAnnotations(object)
-  return annotations.has(ARGO_HOOK) || /pre-|post-/.test(annotations.get(HELM_HOOK) ?? '')
+  return (
+    annotations.has(ARGO_HOOK) ||
+    Number(annotations.get(ARGO_WAVE)) < 0 ||
+    /pre-|post-/.test(annotations.get(HELM_HOOK) ?? '')
+  )
+}
+
+const runsEarly = (object: KubernetesObject): boolean => {
+  const annotations = readAnnotations(object)
+  return annotations.get(ARGO_HOOK)?.includes('PreSync') || (annotations.get(HELM_HOOK) ?? '').includes('pre-')
+}
+
+/** Whether an edit changes a plain role for an account that is a hook, and so runs before that role is applied. */
+export function isTooLateForHook(
+  { edits, correction }: CandidateEdit,
+  alternatives: readonly CandidateEdit[],
+): boolean {
+  const neighbors = alternatives.flatMap(({ edits }) => edits.flatMap(edit => ('near' in edit ? edit.near : [])))
+  const isEarlyAccount = neighbors.some(object => object.kind === 'ServiceAccount' && runsEarly(object))
+  return isEarlyAccount && !correction && edits.some(edit => 'object' in edit && !runsEarly(edit.object))
 }
 
 const isHookAnnotation = (key: string): boolean =>
-  key.startsWith(HELM_HOOK) || key.startsWith(ARGO_HOOK) || key === 'argocd.argoproj.io/sync-wave'
+  key.startsWith(HELM_HOOK) || key.startsWith(ARGO_HOOK) || key === ARGO_WAVE
 
 /**
  * A hook can run before the plain objects exist, so the new objects for a hook must be hooks too. Helm orders hooks of

@@ -83,7 +83,7 @@ const toAskedLocation = (location: DiffLocation, part: Pick<Dependents, 'toAsked
   ...(location.release && { release: toAskedLocation(location.release, part) }),
 })
 
-const AS_ASKED = { toOwn: (uri: string) => uri, toAsked: (uri: string) => uri }
+const AS_ASKED = { toOwn: (uri: string) => uri, toAsked: (uri: string) => uri, listOwnUris: (uri: string) => [uri] }
 
 function* listTargetPaths(dependents: Dependents, uris: readonly string[]): Task<string[]> {
   const { built, charts } = yield* listDependentTargets(dependents, uris)

@@ -11,16 +11,25 @@ import { findGeneratedRole, hasMarkersWithoutRole, looksGenerated } from '../mar
 const GENERATED_LINE = /^\W*(?:Code|This manifest was) generated .*DO NOT EDIT/m
 
 /** Other tools have their own words. "Do not edit the names below" is only about a part of the file. */
-const GENERATED_COMMENT = /do not (?:edit|modify)(?! the (?!file))|(?:\bis|#) auto-?generated/i
+const GENERATED_COMMENT =
+  /do not (?:edit|modify)(?: (?:this|the) file\b| it\b| manually| directly| by hand|[ \t]*(?:$|[^\w ]))|(?:\bis|#) auto-?generated/im
+
+/** `helm template` names the template above each object. */
+const HELM_SOURCE = /^# Source: (\S+\/templates\/\S+)/m
 
 /** The first line that is not a comment, "---" or empty. */
 const CONTENT_LINE = /^(?!---)[ \t]*[^#\s]/m
 
 /** Whether a file says that it is generated. Only the comments at its top are about the whole file. */
-export function isMarkedAsGenerated(uri: string, { files }: Snapshot): boolean {
-  const text = files.get(uri)?.text() ?? ''
+export function isMarkedAsGenerated(uri: string, snapshot: Snapshot): boolean {
+  const text = snapshot.files.get(uri)?.text() ?? ''
   const topComments = text.slice(0, CONTENT_LINE.exec(text)?.index)
-  return GENERATED_LINE.test(text) || GENERATED_COMMENT.test(topComments)
+  if (GENERATED_LINE.test(text) || GENERATED_COMMENT.test(topComments)) return true
+  // Without its chart, such output is usually maintained by hand.
+  const template = HELM_SOURCE.exec(topComments)?.[1]
+  if (template === undefined) return false
+  const files = [...snapshot.files.values(), ...(snapshot.settings.findWorkTree?.(uri)?.scan().files ?? [])]
+  return files.some(({ path }) => `/${path}`.endsWith(`/${template}`))
 }
 
 /** Whether an object is in a generated file. controller-gen does not mark the file of a role. */
@@ -38,7 +47,7 @@ export function lacksItsMarkers(role: KubernetesObject, snapshot: Snapshot): boo
   if (hasMarkersWithoutRole(snapshot)) return true
   const workTree = snapshot.settings.findWorkTree?.(role.uri)
   const readNames = new Set(Array.from(snapshot.files.keys(), uri => workTree?.nameOf(uri)))
-  const files = workTree?.listFiles() ?? []
+  const files = workTree?.scan().files ?? []
   const hasMarkers = ({ path, text }: SourceFile) =>
     isGoFile(path) && isGoSource(path) && text().includes('kubebuilder:rbac')
   return files.some(file => !readNames.has(file.path) && hasMarkers(file) && !isIgnoredInRepository(file.path, files))

@@ -28,14 +28,14 @@ export function openEditorWorkTree(
     nameOf,
     uriOf: name => uriNextTo(configurationUriIn(root.uri), name),
     findAbsence: name => disk?.findAbsence(name),
-    listFiles() {
+    scan() {
       const stored = [...storedFiles.values()].flatMap(file => {
         const name = nameOf(file.uri)
         return name === undefined || file.unreadReason !== undefined ? [] : withUri(file, name)
       })
       const names = new Set(stored.map(({ path }) => path))
-      const saved = root.hasGit ? (disk?.listFiles() ?? []) : []
-      return [...stored, ...saved.filter(({ path }) => !names.has(path))]
+      const { files = [], realNames = new Map() } = (root.hasGit && disk?.scan()) || {}
+      return { files: [...stored, ...files.filter(({ path }) => !names.has(path))], realNames }
     },
   }
 }

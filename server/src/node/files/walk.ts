@@ -1,6 +1,6 @@
-import { sep } from 'node:path'
+import { dirname, sep } from 'node:path'
 import { GO_VENDOR_FOLDER, GO_VENDOR_INDEX, isSkippedFolder, PACKAGES_FOLDER } from '../../base/file-names.ts'
-import type { CheckPath } from './boundary.ts'
+import { type CheckPath, isPathWithin, realPathOf } from './boundary.ts'
 import type { FileTree, FileType, FolderEntry } from './tree.ts'
 
 /** An entry of a folder. With a `problem` it is not read. */
@@ -8,6 +8,7 @@ export interface FoundFile {
   path: string
   /** Otherwise it is a folder, or its type is unknown. */
   isFile: boolean
+  mayBeLink?: boolean
   problem?: unknown
 }
 
@@ -43,7 +44,7 @@ export function createFolderLister(
     const mayBeLink = !entry.isFile() && !entry.isDirectory()
     const problem = mayBeLink ? checkPath(path) : undefined
     if (problem) return { path, isFile, problem }
-    if (isFile) return { path, isFile }
+    if (isFile) return { path, isFile, ...(mayBeLink && { mayBeLink }) }
     return { path, isFolder: true, realPath: mayBeLink ? undefined : joinChildPath(realParent, entry.name) }
   }
 
@@ -74,6 +75,24 @@ export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath
   const listFolder = createFolderLister(tree, checkPath)
   const listRecursively = (folder: FoundFolder): FoundFile[] =>
     listFolder(folder).flatMap(entry => ('isFolder' in entry ? listRecursively(entry) : entry))
+  return listRecursively({ path: top, isFolder: true })
+}
+
+/**
+ * Like `listFilesBelow`, but also lists a folder under each link to it. Links inside a linked folder, and links to a folder
+ * above them, could multiply the files without limit, so they lead to no further copy.
+ */
+export function listFilesWithLinks(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
+  const listFolder = createFolderLister(tree, checkPath)
+  const listLinked = (path: string): FoundFile[] =>
+    isPathWithin(realPathOf(tree, path), realPathOf(tree, dirname(path)))
+      ? []
+      : listFilesBelow(tree, path, checkPath).map(file => ({ ...file, mayBeLink: true }))
+  const listRecursively = (folder: FoundFolder): FoundFile[] =>
+    listFolder(folder).flatMap(entry => {
+      if (!('isFolder' in entry)) return entry
+      return entry.realPath === undefined ? listLinked(entry.path) : listRecursively(entry)
+    })
   return listRecursively({ path: top, isFolder: true })
 }
 

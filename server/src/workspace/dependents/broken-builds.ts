@@ -4,14 +4,15 @@ import { titleOfTarget } from '../../api/answer-notes.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { type Gap, isBuildError } from '../../cluster/gap.ts'
-import { mapVersions, type Versions } from '../../objects/changes.ts'
+import { formatKindAndName, mapVersions, type Versions } from '../../objects/changes.ts'
 import { toReleaseOptions } from '../charts/chart-target.ts'
+import { deployerKindOf } from '../files/deployers.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import type { Resource } from '../targets/resource.ts'
+import { type AppliedPatch, describeUnknownChange, type Resource } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets, withEditedTexts } from './dependents.ts'
-import { type ChangedPatch, findChangedPatch } from './moved-patches.ts'
+import { type ChangedPatch, findChangedPatch, findUnverifiedChange } from './moved-patches.ts'
 import { listUnusedValuesVariants } from './values-variants.ts'
 
 /** Why an edit is refused. */
@@ -47,7 +48,7 @@ function* findBrokenBuildIn(
 ): Task<BrokenBuild | undefined> {
   const toBrokenBuild = (reason: string, { files }: Target) => ({
     reason,
-    uris: uris.filter(uri => files.has(resolvePath(dependents.toOwn(uri)))),
+    uris: uris.filter(uri => dependents.listOwnUris(uri).some(ownUri => files.has(resolvePath(ownUri)))),
   })
   const old = yield* listBuilds({ ...dependents, snapshot: snapshots.before }, uris)
   for (const [path, build] of yield* listBuilds({ ...dependents, snapshot: snapshots.after }, uris)) {
@@ -86,12 +87,20 @@ function compareBuilds(builds: Versions<Target>, snapshots: Versions<Snapshot>):
   for (const [uri, after] of byFile.after) {
     const before = byFile.before.get(uri) ?? []
     const changed = findChangedPatch({ before, after })
-    if (changed) return describeChangedPatch(changed, nameOf(changed.patch.folder))
+    if (changed) return describeChangedPatch(changed, nameOwner(changed.patch, nameOf))
+    const unverified = builds.before.gaps.some(isRejection) ? undefined : findUnverifiedChange({ before, after })
+    if (unverified)
+      return `${describeUnknownChange(unverified.object)} cannot be evaluated, and may then apply to something else`
     if (after.length > before.length && hasOnlyEditedObjects(uri, snapshots) && !after[0]?.object.rendered)
       return `a patch of ${nameOf(builds.after.path)} would no longer delete an object of ${nameOf(resolvePath(uri))}`
   }
   return undefined
 }
+
+const nameOwner = ({ listedIn, folder }: AppliedPatch, nameOf: (path: string) => string): string =>
+  deployerKindOf(listedIn) ? formatKindAndName(listedIn) : nameOf(folder)
+
+const isRejection = ({ cause }: Gap): boolean => cause.type === 'rejected'
 
 const isApplied = ({ optional }: Resource): boolean => optional === undefined
 

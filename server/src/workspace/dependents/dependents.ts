@@ -7,7 +7,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { resolvePath } from '../files/paths.ts'
-import { fileOfText, type SourceFile, withUri } from '../files/source-file.ts'
+import { fileOfText, withUri } from '../files/source-file.ts'
 import type { WorkTree } from '../files/work-tree.ts'
 import type { TargetFiles, Targets } from '../snapshot/find-targets.ts'
 import { createSnapshot, type Snapshot, withDiscoveredTargets } from '../snapshot/snapshot.ts'
@@ -21,6 +21,8 @@ export interface Dependents {
   /** Converts a URI or path of the asked snapshot to that in `snapshot`. */
   toOwn(uri: string): string
   toAsked(uri: string): string
+  /** Lists the URIs in `snapshot` of a file of the asked snapshot. Symbolic links can give it several. */
+  listOwnUris(uri: string): string[]
 }
 
 /** Returns the builds of the asked snapshot, and then those of each repository that has further ones. */
@@ -28,12 +30,17 @@ export type FindDependents = (uris: readonly string[]) => Task<Dependents[]>
 
 /** Creates the search for one command or request. It lists a repository once, when that is first needed. */
 export function createDependentsFinder(asked: Snapshot): FindDependents {
-  const inAsked: Dependents = { snapshot: withDiscoveredTargets(asked), toOwn: uri => uri, toAsked: uri => uri }
+  const inAsked: Dependents = {
+    snapshot: withDiscoveredTargets(asked),
+    toOwn: uri => uri,
+    toAsked: uri => uri,
+    listOwnUris: uri => [uri],
+  }
   const searchIn = memoize((workTree: WorkTree) => {
-    const readGraph = onceTask(() => readReferenceGraph(listCurrentFiles(asked, workTree)))
+    const readRepository = onceTask(() => readCurrentRepository(asked, workTree))
     return memoizeByJson((names: readonly string[]) =>
       onceTask(function* () {
-        return openDependents(names, yield* readGraph(), asked, workTree)
+        return openDependents(names, yield* readRepository(), asked, workTree)
       }),
     )
   })
@@ -51,19 +58,31 @@ export function createDependentsFinder(asked: Snapshot): FindDependents {
   }
 }
 
-/** Lists the repository's files. Those that the snapshot has read keep their text, because an edit is for that text. */
-function listCurrentFiles(asked: Snapshot, workTree: WorkTree): SourceFile[] {
+interface Repository {
+  graph: ReferenceGraph
+  /** Lists a file's name together with those that lead to it through symbolic links. */
+  listAliases(name: string): string[]
+}
+
+/** The files that the snapshot has read keep their text, because an edit is for that text. */
+function* readCurrentRepository(asked: Snapshot, workTree: WorkTree): Task<Repository> {
+  const { files, realNames } = workTree.scan()
+  const linksByRealName = groupBy(realNames.keys(), name => realNames.get(name))
+  const listAliases = (name: string) => {
+    const realName = realNames.get(name) ?? name
+    return [...new Set([name, realName, ...(linksByRealName.get(realName) ?? [])])]
+  }
   const askedFiles = [...asked.files.values()].flatMap(file => {
     const name = file.outputOf || file.unreadReason !== undefined ? undefined : workTree.nameOf(file.uri)
-    return name === undefined ? [] : withUri(file, name)
+    return name === undefined ? [] : listAliases(name).map(alias => withUri(file, alias))
   })
-  return distinctBy([...askedFiles, ...workTree.listFiles()], ({ path }) => path)
+  return { graph: yield* readReferenceGraph(distinctBy([...askedFiles, ...files], ({ path }) => path)), listAliases }
 }
 
 /** Returns undefined if the asked snapshot has all builds. */
 function openDependents(
   names: readonly string[],
-  graph: ReferenceGraph,
+  { graph, listAliases }: Repository,
   asked: Snapshot,
   workTree: WorkTree,
 ): Dependents | undefined {
@@ -72,9 +91,11 @@ function openDependents(
   const { targets = [], only, ...settings } = asked.settings
   const askedDefinitions = targets.map(definition => mapTargetPaths(definition, toOwn))
   const definitions = distinctBy([...askedDefinitions, ...graph.definitions], identifyDefinition)
-  const selected = selectDependentFiles(names, { ...graph, definitions })
+  const allNames = names.flatMap(listAliases)
+  const selected = selectDependentFiles(allNames, { ...graph, definitions })
   const hasAllBuilds =
     only !== 'selected' &&
+    allNames.length === names.length &&
     selected.definitions.every(definition => askedDefinitions.includes(definition)) &&
     // A path that leaves the current folder and comes back does not match the name of its file.
     selected.files.every(({ uri }) => askedUris.get(uri)?.startsWith('../') === false)
@@ -86,7 +107,8 @@ function openDependents(
     namedPaths: settings.namedPaths?.map(toOwn),
     targets: selected.definitions.length > 0 ? selected.definitions : undefined,
   })
-  return { snapshot, toOwn, toAsked: name => askedUris.get(name) ?? workTree.uriOf(name) }
+  const toAsked = (name: string) => askedUris.get(name) ?? workTree.uriOf(name)
+  return { snapshot, toOwn, toAsked, listOwnUris: uri => listAliases(toOwn(uri)) }
 }
 
 const AT_ROOT = {
@@ -101,23 +123,20 @@ const identifyDefinition = ({ name, helm, kustomize }: TargetDefinition): string
   JSON.stringify([name, helm, kustomize])
 
 /** Returns the builds with new texts, which have the URIs of the asked snapshot. */
-export const withEditedTexts = ({ snapshot, toOwn }: Dependents, texts: ReadonlyMap<string, string>): Snapshot =>
-  texts.size === 0
-    ? snapshot
-    : snapshot.withFiles(
-        Array.from(
-          texts,
-          ([uri, text]) => [toOwn(uri), fileOfText({ uri: toOwn(uri), text }, snapshot.settings)] as const,
-        ),
-      )
+export function withEditedTexts({ snapshot, listOwnUris }: Dependents, texts: ReadonlyMap<string, string>): Snapshot {
+  const files = [...texts].flatMap(([askedUri, text]) =>
+    listOwnUris(askedUri).map(uri => [uri, fileOfText({ uri, text }, snapshot.settings)] as const),
+  )
+  return files.length === 0 ? snapshot : snapshot.withFiles(files)
+}
 
 /** Lists the targets that are built from one of these files of the asked snapshot. The charts are not rendered. */
 export function* listDependentTargets(
-  { snapshot, toOwn }: Dependents,
+  { snapshot, listOwnUris }: Dependents,
   uris: readonly string[],
 ): Task<Pick<Targets, 'built' | 'charts'>> {
   const { built, charts } = yield* snapshot.targets()
-  const paths = uris.map(uri => resolvePath(toOwn(uri)))
+  const paths = uris.flatMap(listOwnUris).map(uri => resolvePath(uri))
   const hasFile = ({ files }: TargetFiles) => paths.some(path => files.has(path))
   return { built: built.filter(hasFile), charts: charts.filter(hasFile) }
 }

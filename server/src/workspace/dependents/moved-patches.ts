@@ -2,11 +2,12 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapVersions, type Versions } from '../../objects/changes.ts'
+import { hasUnknownChanges } from '../../objects/object.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import type { MappingNode } from '../../yaml/tree.ts'
+import { childrenOf, isCollection, type MappingNode, type Node } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import type { AppliedPatch, Resource } from '../targets/resource.ts'
+import { type AppliedPatch, type Resource, readObjectName } from '../targets/resource.ts'
 
 export interface ChangedPatch {
   /** 'moved': it names an item by its index, and another item is there now. */
@@ -17,17 +18,44 @@ export interface ChangedPatch {
 }
 
 /** Finds the first patch that an edit has turned to something else. `resources` are those that one build has from one file. */
-export function findChangedPatch(resources: Versions<readonly Resource[]>): ChangedPatch | undefined {
-  const { before, after } = resources
+export const findChangedPatch = (resources: Versions<readonly Resource[]>): ChangedPatch | undefined =>
+  pairResources(resources)
+    .map(({ old, now }) => comparePatches(old, now))
+    .find(change => change !== undefined)
+
+/**
+ * Finds an edited object that a build changes in an unknown way, such as by a plugin. That change can select the object by its
+ * identity, or an item by its index. So only an edit that keeps the identity and the length of each list is harmless.
+ */
+export function findUnverifiedChange(resources: Versions<readonly Resource[]>): Resource | undefined {
+  const hasUnknownPatch = ({ object }: Resource) => hasUnknownChanges(object) && !object.rendered
+  const describeShape = ({ object }: Resource) =>
+    JSON.stringify([object.apiVersion, object.kind, readObjectName(object).name, listLengths(object.root)])
+  return pairResources(resources).find(
+    ({ old, now }) =>
+      old &&
+      hasUnknownPatch(old) &&
+      old.object.document.problems.length === 0 &&
+      describeShape(old) !== describeShape(now),
+  )?.old
+}
+
+function listLengths(node: Node | undefined): number[] {
+  if (!isCollection(node)) return []
+  const below = childrenOf(node).flatMap(({ value }) => listLengths(value))
+  return node.type === 'sequence' ? [node.items.length, ...below] : below
+}
+
+/** A fix or a rename keeps the order of the objects, and an edit that adds one keeps their names. */
+function pairResources({
+  before,
+  after,
+}: Versions<readonly Resource[]>): { old: Resource | undefined; now: Resource }[] {
   const byName = groupBy(before, identifyAsWritten)
-  // A fix or a rename keeps the order of the objects, and an edit that adds one keeps their names.
-  const changes = after.map((resource, i) =>
-    comparePatches(
-      before.length === after.length ? before[i] : byName.get(identifyAsWritten(resource))?.shift(),
-      resource,
-    ),
-  )
-  return changes.find(change => change !== undefined)
+  return after.map((now, i) => ({
+    old: before.length === after.length ? before[i] : byName.get(identifyAsWritten(now))?.shift(),
+    now,
+  }))
 }
 
 const identifyAsWritten = ({ names: [written] }: Resource): string => JSON.stringify(written)

@@ -2,10 +2,11 @@
 
 import { mapTask, type Task } from '../../base/task.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
-import { listAncestorFolders, resolvePath } from '../files/paths.ts'
+import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets } from './dependents.ts'
+import { isInChart } from './references.ts'
 import { listUnusedValuesVariants } from './values-variants.ts'
 
 export interface DependentNames {
@@ -33,14 +34,14 @@ export function* nameDependents(uris: readonly string[], findDependents: FindDep
 }
 
 function* listReaders(dependents: Dependents, uris: readonly string[]) {
-  const { snapshot, toOwn } = dependents
+  const { snapshot, listOwnUris } = dependents
   const { built, charts } = yield* listDependentTargets(dependents, uris)
   // A values file with rules looks like a manifest without a kind.
   const applied = built.filter(target => isEnabled(target) && target.resources.some(({ object }) => object.kind))
   const variants = (yield* mapTask(charts, ({ chart }) => listUnusedValuesVariants(chart, snapshot))).flat()
   const listPaths = (targets: readonly (Target | InstallableChart)[]) =>
     targets
-      .filter(target => uris.some(uri => readsFile(target, resolvePath(toOwn(uri)), snapshot)))
+      .filter(target => uris.flatMap(listOwnUris).some(uri => readsFile(target, resolvePath(uri), snapshot)))
       .map(({ path }) => path)
   return { dependents, paths: listPaths([...applied, ...charts]), valuesPaths: listPaths(variants) }
 }
@@ -48,8 +49,8 @@ function* listReaders(dependents: Dependents, uris: readonly string[]) {
 /** A release has all files of its chart's folder, but only reads the values files that it names. */
 function readsFile(target: Target | InstallableChart, path: string, { project }: Snapshot): boolean {
   const { charts, isIncluded } = project()
-  const isInChartFolder = listAncestorFolders(path).some(folder => charts.folders.has(folder))
-  if (!isInChartFolder || charts.isOfChart(path) || isIncluded(path)) return target.files.has(path)
+  if (!isInChart(path, { charts: charts.folders }) || charts.isOfChart(path) || isIncluded(path))
+    return target.files.has(path)
   if ('definition' in target) return target.definition.values?.some(uri => resolvePath(uri) === path) === true
   const layers = target.releases?.flatMap(({ release }) => [
     ...release.values,

@@ -72,6 +72,9 @@ const FOLDER_VALUE = /\b(?:path|value)["']?: *["']?((?:\.\/)?\w[\w.-]*\/[\w./-]+
 /** A word that is not a key. */
 const WORD = /[^\s"',[\]]+(?<!:)(?=[\s"',[\]]|$)/g
 
+/** The value of "path" can have spaces. */
+const PATH_VALUE = /(?<=\bpath: *["']?)[^\s"'][^\r\n"'#,}]*(?<! )/g
+
 /**
  * Flux and Argo CD name a folder from the root of a repository, which can be any folder above the file. They name a values
  * file from several places, so its name is enough.
@@ -80,7 +83,9 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
   const text = file.text()
   const isApplication = mayHaveApplication(text)
   const words = new Set(
-    isApplication ? text.match(WORD) : Array.from(text.matchAll(FOLDER_VALUE), ([, word = '']) => word),
+    isApplication
+      ? [WORD, PATH_VALUE].flatMap(pattern => text.match(pattern) ?? [])
+      : Array.from(text.matchAll(FOLDER_VALUE), ([, word = '']) => word),
   )
   const roots = words.size > 0 ? listAncestorFolders(file.path) : []
   return [...words].flatMap(word => {
@@ -110,5 +115,5 @@ export function listPossibleValuesFiles(chartFiles: readonly SourceFile[], index
   })
 }
 
-export const isInChart = (path: string, { charts }: RepositoryIndex): boolean =>
+export const isInChart = (path: string, { charts }: Pick<RepositoryIndex, 'charts'>): boolean =>
   listAncestorFolders(path).some(folder => charts.has(folder))

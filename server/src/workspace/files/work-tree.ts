@@ -6,13 +6,19 @@ import type { SourceFile } from './source-file.ts'
  */
 export interface WorkTree {
   hasGit: boolean
-  /** Lists the files as they are now, each with its name as its URI. A file is only read when its text is needed. */
-  listFiles(): readonly SourceFile[]
+  scan(): WorkTreeListing
   /** Returns the path from the root to a file of the snapshot, or undefined if the file is elsewhere. */
   nameOf(uri: string): string | undefined
   /** The inverse of `nameOf`. */
   uriOf(name: string): string
   findAbsence(name: string): Absence
+}
+
+export interface WorkTreeListing {
+  /** The files as they are now, each with its name as its URI. A file is only read when its text is needed. */
+  files: readonly SourceFile[]
+  /** The real name of each file that is listed by a path through a symbolic link. */
+  realNames: ReadonlyMap<string, string>
 }
 
 /** Undefined unless there is certainly nothing at a path. A script probably creates a file that Git ignores. */

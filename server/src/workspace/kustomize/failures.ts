@@ -137,12 +137,23 @@ function findFailedOperation(
     if (failed?.folder !== folder || !failed.isObjectKnown || resource.optional !== undefined) continue
     const { operation = '', listedIn, at } = failed
     if (hasPlaceholder(operation) || resource.hash !== undefined || canDifferInStructure(resource.object)) continue
+    if (mayDifferInCluster(resource.object) || isPinnedApplication(listedIn)) continue
     if (!canFieldMatter(resource, operation.replace(/^\w* /, '')) && !areAllFieldsEvaluated()) continue
     const name = createReader(failed.root, []).struct('metadata')?.text('name')
     const mistake = `the patch "${operation}" does not apply to ${resource.object.kind} ${name}`
     return { mistake, source: locate(listedIn, atValue(at)) }
   }
   return undefined
+}
+
+const mayDifferInCluster = ({ rendered }: KubernetesObject): boolean =>
+  /\.Capabilities\b|\blookup\b/.test(rendered?.template ?? '')
+
+/** An Application for a tag or a commit does not build the present files. */
+function isPinnedApplication({ root }: KubernetesObject): boolean {
+  const spec = createReader(root, []).struct('spec')
+  const sources = [spec?.struct('source'), ...(spec?.structs('sources') ?? [])]
+  return sources.some(source => /^(?:v?\d|[\da-f]{7,40}$)/.test(source?.text('targetRevision') ?? ''))
 }
 
 /** These fields of a kustomization are not evaluated for the fields of objects that no answer reads. */

@@ -61,6 +61,8 @@ export function followPointer(root: MappingNode, pointer: string): { path: Path;
 /** Applies one operation. Returns undefined if its path does not exist. */
 export function applyJsonPatch(root: MappingNode, given: PatchOperation): PatchResult | undefined {
   const steps = splitPointer(given.pointer)
+  if (given.pointer === '' && given.op === 'replace' && given.value?.type === 'mapping')
+    return { root: given.value, written: [], moved: [] }
   if (steps.length === 0 || steps.length > MAX_PATH_LENGTH) return undefined
   const operation: Operation = { ...given, written: [], moved: [] }
   const changed = changeNode(root, steps, operation)
