@@ -15,7 +15,7 @@ const SEPARATORS = ['', ' ', 'a\nb', 'a\tb', '#a', 'a&', 'a|b', '>a', '"', "'", 
 
 const POLICY = '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: a }, spec: {} }\n'
 const UNSUPPORTED_PATCH = `resources: [policy.yaml]
-patches: [{ target: { kind: NetworkPolicy }, patch: '[{ op: copy, from: /spec, path: /other }]' }]
+patches: [{ target: { kind: NetworkPolicy }, patch: '{ $patch: replace, kind: NetworkPolicy, metadata: { name: a } }' }]
 `
 const MISSING_DEPENDENCY = '{ apiVersion: v2, name: a, version: 1.0.0, dependencies: [{ name: b, version: 1.0.0 }] }\n'
 

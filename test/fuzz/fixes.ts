@@ -50,5 +50,7 @@ export function assertFixes(text: string, before: readonly Problem[], problem: P
     !(problem.rule === 'yaml/syntax' || fix.title === 'Add "---"') ||
     fix.edits.some(edit => edit.range.start.line === range.start.line)
   const isRejected = after.some(one => isServerError(one) && isCaused(one))
-  assert.ok(before.some(isServerError) || !isRejected, `${name}: the API server rejects the fixed text`)
+  // A text without apiVersion and kind is rejected too, but that is no error if nothing applies the file.
+  const wasRejected = before.some(one => isServerError(one) || one.rule === 'apiserver/missing-type-meta')
+  assert.ok(wasRejected || !isRejected, `${name}: the API server rejects the fixed text`)
 }

@@ -17,7 +17,10 @@ vi.mock('vscode', () => ({
   },
 }))
 vi.mock('../../../client/src/base/notifications.ts')
-vi.mock('../../../client/src/base/apply-files.ts', () => ({ applyUnlessChanged: vi.fn() }))
+vi.mock('../../../client/src/base/apply-files.ts', () => ({
+  applyUnlessChanged: vi.fn(),
+  describeChangedFile: () => 'a file has changed',
+}))
 beforeEach(() => void vi.clearAllMocks().useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 

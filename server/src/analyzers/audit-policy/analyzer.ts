@@ -88,8 +88,9 @@ function looksLikeAuditPolicy(root: MappingNode): boolean {
   return rules.some(rule => {
     if (hasHeader) return rule.keys().includes('level')
     const otherKeys = rule.keys().filter(key => key !== 'level')
-    if (otherKeys.length === 0) return AUDIT_LEVELS.some(level => level === rule.text('level'))
-    const hasLevel = AUDIT_LEVELS.some(level => level.toLowerCase() === rule.text('level').toLowerCase())
-    return hasLevel && otherKeys.some(key => RULE_FIELDS.includes(key))
+    const level = rule.text('level')
+    if (!AUDIT_LEVELS.some(known => known.toLowerCase() === level.toLowerCase())) return false
+    // "none" is also a linter's level.
+    return otherKeys.length === 0 ? level !== 'none' : otherKeys.some(key => RULE_FIELDS.includes(key))
   })
 }
