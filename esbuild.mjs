@@ -60,8 +60,10 @@ const library = await build({
   mainFields: ['module', 'main'],
   external: ['node:*'],
   splitting: true,
-  // This keeps the package small. Names and line breaks stay, so that stack traces are readable.
+  // This keeps the package small. Names stay and lines are short, so that stack traces are readable.
   minifySyntax: true,
+  minifyWhitespace: true,
+  lineLimit: 160,
   // The package has no source maps, and its users' bundlers warn about a link to a missing one.
   sourcemap: 'external',
 })

@@ -34,7 +34,11 @@ const TEMPLATES: [template: string, reason: RegExp][] = [
     '{{ define "a" }}{{ if . }}{{ template "a" (sub . 1) }}{{ template "a" (sub . 1) }}{{ end }}{{ end }}{{ template "a" 99 }}',
     STEPS,
   ],
-  ['{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', /more than 200 levels/],
+  ['{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', /includes itself without end/],
+  [
+    '{{ define "a" }}{{ if lt . 500 }}{{ include "a" (add1 .) }}{{ end }}{{ end }}{{ include "a" 0 }}',
+    /more than 200 levels/,
+  ],
   ['{{ tpl "{{ tpl . . }}" "{{ tpl . . }}" }}', /more than 200 levels/],
   ['{{ $d := dict }}{{ set $d "a" $d | toJson }}', DEEP],
   [`{{ ${'('.repeat(100_000)} }}`, DEEP],
