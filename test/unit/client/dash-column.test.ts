@@ -33,6 +33,8 @@ const rows: readonly Row[] = [
   { it: 'not in a double-quoted string', text: '- note: "first\n    -' },
   { it: 'not in a single-quoted string', text: "- note: 'it''s\n    second\n    -" },
   { it: 'below a closed quote', text: 'ports:\n  - port: "http"\n    -', column: 2 },
+  { it: 'below a closed quote with many escapes', text: `ports:\n  - name: "${'\\n'.repeat(60)}"\n    -`, column: 2 },
+  { it: 'not after an escaped line break', text: '- note: "first\\\n    -' },
   { it: 'below an apostrophe', text: "ports:\n  - name: ada's\n    -", column: 2 },
   { it: 'not for a negative number', text: '- port: 80\n  -1' },
   { it: 'a new document', text: 'metadata:\n  name: a\n  ---', column: 0 },
