@@ -149,14 +149,14 @@ function createResourceFinder(
   }
 }
 
-/** The custom resources that a role names. */
+/** The custom resources that a role names. "*" is no name: kubectl sends it as it is, in the core group. */
 function listNamedResources(object: KubernetesObject): { group: string; resource: string }[] {
   const access = readAccessObject(object)
   if (!access || !('rules' in access)) return []
   return access.rules.flatMap(({ apiGroups, resources }) =>
     apiGroups
       .filter(group => group !== '*' && !hasPlaceholder(group) && !isBuiltInGroup(group))
-      .flatMap(group => resources.map(resource => ({ group, resource }))),
+      .flatMap(group => resources.filter(resource => resource !== '*').map(resource => ({ group, resource }))),
   )
 }
 
