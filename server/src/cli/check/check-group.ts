@@ -27,7 +27,6 @@ import { isInFolders } from '../input/enclosing-files.ts'
 import type { OpenGroup } from '../input/group.ts'
 import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import { findUnreportedSyntaxErrors } from './named-syntax.ts'
 import type { ExpectationResult } from './report.ts'
 
 /** Each batch scans the whole file list, so a fixed batch count avoids quadratic time. */
@@ -53,10 +52,7 @@ export function checkGroupFiles(openGroup: OpenGroup, terminal: Pick<Terminal, '
       { ...options, target },
       { isChecked: file => batch.has(file), isNamed: isNamedByUser },
     )
-    const syntaxErrors = [...batch]
-      .filter(isNamedByUser)
-      .flatMap(file => findUnreportedSyntaxErrors(file, problems, options))
-    problemsOfBatches.push(problems, syntaxErrors)
+    problemsOfBatches.push(problems)
   }
   terminal.progress('')
   return withPermissionFixes(problemsOfBatches.flat(), snapshot, { ...options, target })

@@ -11,6 +11,8 @@ export interface CheckSettings extends CheckOptions {
    * objects.
    */
   isIncomplete?: boolean
+  /** True if the user has passed the file by its name. */
+  isNamed?: boolean
   /** Skips the rules that are off, and catches the exceptions of the others. */
   runRule?: RunRule | undefined
   /** Finds an object's previous version. Defaults to a lookup in `baseline`. */

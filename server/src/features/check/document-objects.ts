@@ -24,6 +24,7 @@ import {
   identifyFindingPlace,
   type SourceFinding,
 } from './object-findings.ts'
+import { withoutAcceptedOutput } from './overruled-findings.ts'
 import { addSwitchedFindings, isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
 
 /** The context that is shared while one document is checked. */
@@ -101,10 +102,12 @@ export function* checkObjectsOfDocument(
   // Check the rendered objects again without their cluster, to see which findings other objects resolve or change.
   const standaloneFindings =
     textFindings.length + switchedFindings.length === 0 ? [] : yield* checkAlone(renderedObjects)
+  const outputFindings = [...renderedFindings, ...standaloneFindings, ...switchedFindings]
+  const keptFindings = withoutAcceptedOutput(textFindings, outputFindings, document.document, allBuilds)
   const findings =
     renderedObjects.length === 0
-      ? textFindings
-      : mergeRenderedFindings(textFindings, renderedFindings, standaloneFindings)
+      ? keptFindings
+      : mergeRenderedFindings(keptFindings, renderedFindings, standaloneFindings)
   return addSwitchedFindings(findings, switchedFindings, standaloneFindings)
 }
 

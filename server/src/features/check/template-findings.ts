@@ -48,9 +48,10 @@ const isFromGuessedTree = (finding: Finding, object: KubernetesObject): boolean 
  */
 function recheckInOwnBranch(finding: Finding, object: KubernetesObject, variants: Variants): Finding[] {
   const ownBranch = [variants.branchOf(finding)]
-  if (variants.hasFinding(finding, ownBranch)) return [finding]
   const variant = variants.withBranches(ownBranch)
-  if (!variant) return []
+  // If one branch is no valid YAML either, an action prints a part of the structure, and only the output can be checked.
+  if (!variant || isFromGuessedTree(finding, variant)) return []
+  if (variants.hasFinding(finding, ownBranch)) return [finding]
   return variants
     .findingsOf(variant)
     .filter(

@@ -6,9 +6,9 @@ const OPENERS: readonly (string | undefined)[] = ['if', 'with', 'range', 'define
 
 /**
  * Returns the action that opens that block, or a block around it. An inner block takes the {{ end }} of the block around
- * it, which only shows if that {{ end }} is indented less.
+ * it, which only shows if that {{ end }} is indented less. That is a guess, because authors also write it that way.
  */
-export function findUnclosedBlock(text: string): Part | undefined {
+export function findUnclosedBlock(text: string): { opener: Part; isGuess: boolean } | undefined {
   const open: Part[] = []
   const misaligned: Part[] = []
   for (const part of scanTemplate(text, { start: 0, end: 0 })) {
@@ -18,7 +18,8 @@ export function findUnclosedBlock(text: string): Part | undefined {
     if (opener && measureIndent(text, opener) > measureIndent(text, part)) misaligned.push(opener)
   }
   const unclosed = open.at(-1)
-  return unclosed && (misaligned.find(({ start }) => start > unclosed.start) ?? unclosed)
+  const inner = unclosed && misaligned.find(({ start }) => start > unclosed.start)
+  return unclosed && { opener: inner ?? unclosed, isGuess: inner !== undefined }
 }
 
 /** NaN if the action does not start its line. */

@@ -35,7 +35,8 @@ export function fetchFlowEntry(s: Scanner): void {
 }
 
 /** Whether the open brackets have to be treated as not closed. */
-export const isFlowCutOff = (s: Scanner): boolean => s.pos >= s.end || isAtDocumentMarker(s) || isAtEntry(s)
+export const isFlowCutOff = (s: Scanner): boolean =>
+  s.pos >= s.end || isAtDocumentMarker(s) || (s.pos > s.bracketsClosedUntil && isAtEntry(s))
 
 /** Reports each unclosed bracket, and inserts its closing token after the last token. */
 export function closeFlows(s: Scanner): void {

@@ -55,6 +55,8 @@ export interface Scanner {
   comments: Comment[]
   /** With error recovery: errors are recorded, and scanning continues. */
   readonly tolerant: boolean
+  /** Up to this offset, parsing without error recovery has found each closing bracket, so recovery inserts none. */
+  bracketsClosedUntil: number
   problems: SyntaxProblem[]
   /** Template lines; undefined for a text without template parts. */
   readonly templateLines: readonly LinePart[] | undefined
@@ -87,6 +89,7 @@ export function createScanner(
     available: false,
     comments: [],
     tolerant,
+    bracketsClosedUntil: 0,
     problems: [],
     templateLines,
   }
