@@ -51,7 +51,7 @@ const CHARGED: Record<string, string> = {
 
 describe('a function is charged for all its work', () => {
   for (const [name, template] of Object.entries(CHARGED))
-    test(name, () => assert.match(reasonsOf(template), /too many steps/))
+    test(name, () => assert.match(reasonsOf(template), /more than [\d,]+ steps/))
 })
 
 test('the linear search finds the same as that of JavaScript', () => {

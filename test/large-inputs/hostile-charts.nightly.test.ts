@@ -5,7 +5,7 @@ import { test } from 'vitest'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
 import { chartYaml, open, shop, type Texts } from '../support/helm/charts.ts'
 
-const STEPS = /too many steps/
+const STEPS = /more than [\d,]+ steps/
 const DEEP = /too large or nested too deeply/
 /** $v has 2^60 items, in little memory. */
 const SHARED = '{{ $v := list 1 }}{{ range 60 }}{{ $v = list $v $v }}{{ end }}'
@@ -42,8 +42,8 @@ const TEMPLATES: [template: string, reason: RegExp][] = [
   ['{{ tpl "{{ tpl . . }}" "{{ tpl . . }}" }}', /more than 200 levels/],
   ['{{ $d := dict }}{{ set $d "a" $d | toJson }}', DEEP],
   [`{{ ${'('.repeat(100_000)} }}`, DEEP],
-  ['{{ regexMatch (repeat 3000 "a") "" }}', /regular expression of this length/],
-  [`${LONG}{{ range ${INPUT_LIMITS.charts.output.base / 10_000} }}{{ $s }}{{ end }}`, /too much text/],
+  ['{{ regexMatch (repeat 3000 "a") "" }}', /regular expression has more than 2,000 characters/],
+  [`${LONG}{{ range ${INPUT_LIMITS.charts.output.base / 10_000} }}{{ $s }}{{ end }}`, /more than 600,000 values/],
 ]
 
 const reasonsOf = (texts: Texts, values?: string[]): string =>

@@ -25,7 +25,10 @@ const BUSY = `{{ $_ := repeat ${(INPUT_LIMITS.chart.steps * 16) / 4} "a" }}${ACC
 
 test('the steps of all charts count together', () => {
   assert.deepEqual(gapsIn(chartsWith(1, 'templates/a.yaml', BUSY)), [])
-  assert.match(gapsIn(chartsWith(8, 'templates/a.yaml', BUSY)).join(), /too many steps for the size of these files/)
+  assert.match(
+    gapsIn(chartsWith(8, 'templates/a.yaml', BUSY)).join(),
+    /more than 10,000,000 steps, plus 100 for each byte/,
+  )
 })
 
 test('larger files can take more steps', () => {
@@ -38,7 +41,7 @@ test('larger files can take more steps', () => {
 test('the output of all charts counts together', () => {
   const template = `${ACCOUNT}# {{ repeat ${INPUT_LIMITS.charts.output.base / 2} "," }}`
   assert.deepEqual(gapsIn(chartsWith(1, 'templates/a.yaml', template)), [])
-  assert.match(gapsIn(chartsWith(3, 'templates/a.yaml', template)).join(), /print too much text/)
+  assert.match(gapsIn(chartsWith(3, 'templates/a.yaml', template)).join(), /more than 600,000 values/)
 })
 
 test('the archives of all charts count together', () => {
@@ -47,7 +50,7 @@ test('the archives of all charts count together', () => {
     'db/zeros': new Uint8Array(INPUT_LIMITS.charts.unpackedBytes.base / 2),
   })
   assert.deepEqual(gapsIn(chartsWith(1, 'charts/db.tgz', archive)), [])
-  assert.match(gapsIn(chartsWith(4, 'charts/db.tgz', archive)).join(), /unpack to too many bytes/)
+  assert.match(gapsIn(chartsWith(4, 'charts/db.tgz', archive)).join(), /unpack to more than 50,000,000 bytes/)
 })
 
 test('each question has the whole budget', () => {

@@ -13,6 +13,7 @@ import type { CliArguments } from '../arguments/declaration.ts'
 import { NAMESPACE_OPTION, parseNamespaceOption, requireSingleVersion, VERSION_OPTION } from '../arguments/options.ts'
 import { isTreeBaseline } from '../baseline/baseline.ts'
 import { openTreeBaseline, readBothVersions } from '../baseline/versions.ts'
+import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../input/group.ts'
 import { IN_PROCESS_OPTIONS } from '../input/input-options.ts'
@@ -69,13 +70,16 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const versions = await readAllVersions(words, values, cliOptions, terminal)
   const [currentGroups = [], ...baselineGroups] = versions.map(groups => openAsCommandsDo(groups, cliOptions))
+  let lastGroups: Parameters<typeof failAtExceededLimits>[0] = []
   const findMissing = async (findDownload: FindDownload) => {
     const updatedGroups = [...currentGroups, ...baselineGroups.flat()].map(opened => ({
       snapshot: opened.snapshot.withDownloads(findDownload),
       isOfBaseline: !currentGroups.includes(opened),
     }))
+    const selectedGroups = filterGroupsByTarget(updatedGroups, values.target)
+    lastGroups = selectedGroups.filter(({ isOfBaseline }) => !isOfBaseline)
     // The baseline's sources may fail, so that a pull request can replace a chart that has vanished.
-    return filterGroupsByTarget(updatedGroups, values.target).flatMap(({ snapshot, target, isOfBaseline }) =>
+    return selectedGroups.flatMap(({ snapshot, target, isOfBaseline }) =>
       runWithProgress(findMissingSources(snapshot, { target }), BUILDING, terminal).map(unread =>
         isOfBaseline ? { ...unread, isOptional: true } : unread,
       ),
@@ -83,6 +87,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const options = { folder: downloadCacheFolder(), update: values.update, findMissing }
   await (values['dry-run'] ? printAddresses(options, terminal) : download(options, terminal))
+  failAtExceededLimits(lastGroups, terminal)
   return 0
 }
 

@@ -5,6 +5,7 @@ import { formatOption } from '../arguments/options.ts'
 import { formatErrorCauses } from '../formats/error-causes.ts'
 import { EXPLANATION_FORMATS, formatAnswers } from '../formats/explanation.ts'
 import { formatReplaySummary, formatUnknownUsers } from '../formats/replay.ts'
+import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { reportGaps } from '../input/gaps.ts'
 import { createObjectNamer } from '../input/group.ts'
@@ -76,6 +77,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     if (terminal.isClosed() && !failsOnDenial) break
   }
   if (status === 1) reportGaps(groups, terminal)
+  failAtExceededLimits(groups, terminal)
   const isUntested = judged.some(({ entry }) => isLoggedEvent(entry)) && !hasAccessVerdict(judged)
   const isFailing = failsOnDenial && (hasFailingDenial(judged) || isUntested)
   if (log) await printSummary(judged, log, { format, separator, isFailing }, terminal)

@@ -10,6 +10,7 @@ import { formatOption, NAMESPACE_OPTION, parseNamespaceOption } from '../argumen
 import type { View } from '../check/report.ts'
 import { formatJsonOutput } from '../formats/json.ts'
 import { formatHoldersText, formatPermissionsText } from '../formats/permissions.ts'
+import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { createObjectNamer, openGroupsAsCluster } from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
@@ -65,10 +66,15 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const mergedGroup = openGroupsAsCluster(groups, cliOptions, values.target)
   const { snapshot, options } = mergedGroup
   const view = { ...terminal, nameObject: createObjectNamer(groups) }
-  if (request !== undefined) return printHolders(request, snapshot, options, format, view)
+  if (request !== undefined) {
+    const status = await printHolders(request, snapshot, options, format, view)
+    failAtExceededLimits([mergedGroup], terminal)
+    return status
+  }
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const listing = runWithProgress(listPermissions(who, snapshot, options), 'Listing permissions', terminal)
   await terminal.out(format === 'json' ? formatJsonOutput(listing, view) : formatPermissionsText(listing, view), format)
+  failAtExceededLimits([mergedGroup], terminal)
   return listing.permissions.length > 0 ? 0 : 1
 }
 

@@ -25,6 +25,7 @@ import {
   requireSingleVersion,
 } from '../arguments/options.ts'
 import { formatJsonOutput } from '../formats/json.ts'
+import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { reportGaps } from '../input/gaps.ts'
 import { createObjectNamer, describeSearchedInput, narrowGroupToQuery, openGroupsAsCluster } from '../input/group.ts'
@@ -92,6 +93,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     'Listing connections',
     terminal,
   )
+  failAtExceededLimits([mergedGroup], terminal)
   if (workload !== undefined) rejectAmbiguous(listing, workload)
   if (listing.inScope === 0) {
     reportGaps([mergedGroup], terminal)

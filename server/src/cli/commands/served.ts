@@ -15,6 +15,7 @@ import {
   requireSingleVersion,
 } from '../arguments/options.ts'
 import { formatServedYaml } from '../formats/served.ts'
+import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { reportGaps, targetsOfGroup } from '../input/gaps.ts'
 import {
@@ -118,6 +119,7 @@ function serveTargets(
   })
   const selectedGroups = filterGroupsByTarget(fullGroups, targetName).map(narrowGroupToQuery)
   reportGaps(selectedGroups, terminal)
+  failAtExceededLimits(selectedGroups, terminal)
   return selectedGroups.flatMap(openGroup =>
     targetsOfGroup(openGroup, terminal).map(({ source, path, files, resources }) => {
       const { fileAt } = openGroup.snapshot.project()

@@ -13,6 +13,7 @@ import {
   VERSION_OPTION,
 } from '../arguments/options.ts'
 import type { View } from '../check/report.ts'
+import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { openFileGroup } from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
@@ -56,11 +57,13 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, cliOptions)
   const openGroups = groups.map(group => openFileGroup(group, cliOptions))
-  const targets = filterGroupsByTarget(openGroups, values.target).flatMap(({ snapshot, options, target }) =>
+  const selectedGroups = filterGroupsByTarget(openGroups, values.target)
+  const targets = selectedGroups.flatMap(({ snapshot, options, target }) =>
     runWithProgress(listTargets(snapshot, { ...options, target }), BUILDING, terminal).filter(
       ({ name }) => name === (target ?? name),
     ),
   )
+  failAtExceededLimits(selectedGroups, terminal)
   if (targets.length === 0) terminal.err('whichrule: no targets in these files.')
   const text = targets.map(target => targetText(target, terminal)).join('')
   await terminal.out(format === 'json' ? `${JSON.stringify({ targets })}\n` : text, format)

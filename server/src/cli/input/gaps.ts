@@ -9,6 +9,7 @@ import { quoteForShell } from '../../base/shell.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import {
   canBeDownloaded,
+  exceedsLimit,
   failedTemplateOf,
   failsInRealTool,
   type Gap,
@@ -46,7 +47,7 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): st
   const allGaps = targets.flatMap(owner => gapsToReport(owner.target, owner.opened).map(gap => ({ ...owner, gap })))
   // Kinds that could not be listed in a live cluster share one sentence.
   const unlistedKinds = listUnlistedKinds(allGaps.map(({ gap }) => gap))
-  const gaps = allGaps.filter(({ gap, target }) => gap.cause.type !== 'unlisted' && !mayNeedDependency(gap, target))
+  const gaps = allGaps.filter(({ gap, target }) => !hasOwnMessage(gap) && !mayNeedDependency(gap, target))
   const named = gaps.find(({ gap }) => isBuildError(gap)) ?? gaps.find(({ gap }) => !gap.object)
   const count = new Set(gaps.map(({ gap }) => gap.reason)).size - (named ? 1 : 0)
   const sources = formatQuantity(count, named ? 'more source' : 'source')
@@ -59,9 +60,15 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): st
   ].filter(Boolean)
   if (sentences.length > 0) terminal.err(`whichrule: ${sentences.join(' ')}`)
   return [
-    ...new Set(allGaps.filter(({ gap }) => isBuildError(gap)).map(({ opened, target }) => nameTarget(target, opened))),
+    ...new Set(
+      allGaps
+        .filter(({ gap }) => isBuildError(gap) || exceedsLimit(gap))
+        .map(({ opened, target }) => nameTarget(target, opened)),
+    ),
   ]
 }
+
+const hasOwnMessage = (gap: Gap): boolean => gap.cause.type === 'unlisted' || exceedsLimit(gap)
 
 /** Whether a template may only fail because its chart lacks a dependency. The warning then names only the dependency. */
 const mayNeedDependency = (gap: Gap, { gaps }: Target): boolean =>
@@ -93,12 +100,14 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
 }
 
 /** Formats the warning for a source that could not be read, with the option or command that would make it readable. */
-function describe(gap: Gap, { source, path }: Target, { snapshot, group }: OpenGroup): string {
+function describe(gap: Gap, { source, path, gaps }: Target, { snapshot, group }: OpenGroup): string {
   const name = snapshot.nameOf(path)
   const folder = quoteForShell(name)
   const warning = `${name} is incomplete without ${gap.reason}.`
   if (gap.cause.type === 'missing') return `${name} is incomplete without ${gap.reason}, which is not in these files.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
+    // Building the dependencies again does not help if their archive was skipped.
+    if (gaps.some(({ cause }) => cause.type === 'unread')) return warning
     const isChartOnlyInput =
       !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
     const option = `--helm ${folder} if it is next to this chart`

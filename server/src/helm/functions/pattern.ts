@@ -2,9 +2,11 @@
  * Compiles the regular expressions and globs that charts use. The RE2 engine has Go's syntax and matches in linear
  * time.
  */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeLast } from '../../base/memoize.ts'
-import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'
+import { formatCount } from '../../base/wording.ts'
+import { failAtLimit, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'
 import { compilePatternProgram, type PatternProgram } from './pattern-program.ts'
 import { containsText } from './text-search.ts'
 
@@ -28,7 +30,8 @@ function compileOrError(pattern: string): PatternProgram | Error {
 }
 
 const compile = memoizeLast((pattern): PatternProgram | Error => {
-  if (pattern.length > INPUT_LIMITS.chart.patternLength) failAsUnsupported('a regular expression of this length')
+  if (pattern.length > INPUT_LIMITS.chart.patternLength)
+    failAtLimit(`a regular expression has more than ${formatCount(INPUT_LIMITS.chart.patternLength)} characters`)
   spendSteps(stepsToParse(pattern))
   const program = compileOrError(pattern)
   // A short pattern such as "a{900}" has many instructions.

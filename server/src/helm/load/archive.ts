@@ -3,7 +3,7 @@
 
 import { Gunzip } from 'fflate/browser'
 import { once } from '../../base/memoize.ts'
-import type { RepositoryBudget } from '../model/repository-budget.ts'
+import type { Cost, RepositoryBudget } from '../model/repository-budget.ts'
 import type { ChartFile } from '../model/types.ts'
 import { untar } from './tar.ts'
 
@@ -98,25 +98,24 @@ const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number; valu
 
 /**
  * Unpacks a chart archive and charges the repository's budget. Returns its files, with the archive's path as their
- * prefix, or the reason for the failure. Results are cached.
+ * prefix, or the reason for the failure: damage, or the cost that exceeds the budget. Results are cached.
  */
 export function unpackChartArchive(
   archive: ChartFile,
   budget: RepositoryBudget,
-): ChartFile[] | 'damaged' | 'too large' {
+): ChartFile[] | 'damaged' | Exclude<Cost, 'steps'> {
   const cachedContent = contents.get(archive)
   if (cachedContent) {
     // A cached archive still takes memory, so each new budget is charged for it once.
-    const fitsBudget =
-      budget.unpacked.has(archive) ||
-      (budget.charge('unpackedBytes', cachedContent.size) && budget.charge('output', cachedContent.values))
-    if (!fitsBudget) return 'too large'
+    if (budget.unpacked.has(archive)) return cachedContent.files
+    if (!budget.charge('unpackedBytes', cachedContent.size)) return 'unpackedBytes'
+    if (!budget.charge('output', cachedContent.values)) return 'output'
     budget.unpacked.add(archive)
     return cachedContent.files
   }
   try {
     const tar = gunzip(archive.bytes ?? new Uint8Array(), budget)
-    if (!tar) return 'too large'
+    if (!tar) return 'unpackedBytes'
     const files = Array.from(readArchiveFiles(tar), ([path, bytes]) => ({
       path: `${archive.path}/${path}`,
       text: once(() => decode(bytes)),
@@ -127,7 +126,7 @@ export function unpackChartArchive(
       (sum, { path, bytes }) => sum + (IS_PARSED.test(path) ? estimateValues(bytes) : 0),
       0,
     )
-    if (!budget.charge('output', estimatedValueCount)) return 'too large'
+    if (!budget.charge('output', estimatedValueCount)) return 'output'
     contents.set(archive, { files, size: tar.length, values: estimatedValueCount })
     budget.unpacked.add(archive)
     return files

@@ -2,7 +2,9 @@
  * Limits the total work of rendering all charts in a repository. A separate limit for each Helm release is not enough,
  * because a few lines of configuration can define thousands of releases.
  */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { formatCount } from '../../base/wording.ts'
 import { attemptWithBudget, type Budget, RenderError } from './failure.ts'
 import type { ChartFile } from './types.ts'
 
@@ -60,11 +62,16 @@ export function createRepositoryBudget(): RepositoryBudget {
   }
 }
 
+function formatBudget(cost: Cost, unit: string): string {
+  const { base, perByte } = INPUT_LIMITS.charts[cost]
+  return `more than ${formatCount(base)} ${unit}, plus ${perByte} for each byte of these files`
+}
+
 /** How a gap names each limit. */
 export const OVER_BUDGET: Record<Cost, string> = {
-  steps: 'the charts take too many steps for the size of these files',
-  output: 'the charts print too much text for the size of these files',
-  unpackedBytes: 'the archives unpack to too many bytes for the size of these files',
+  steps: `the charts take ${formatBudget('steps', 'steps')}`,
+  output: `the charts have ${formatBudget('output', 'values')}`,
+  unpackedBytes: `the archives unpack to ${formatBudget('unpackedBytes', 'bytes')}`,
 }
 
 /**
@@ -83,5 +90,5 @@ export function attemptWithinRepository<T>(
   const usedSteps = workBudget.steps < 0 ? grantedSteps + 1 : grantedSteps - workBudget.steps
   repositoryBudget.charge('steps', usedSteps)
   renderBudget.steps = workBudget.steps < 0 ? -1 : renderBudget.steps - usedSteps
-  return hitRepositoryLimit ? new RenderError(OVER_BUDGET.steps, 'unsupported') : result
+  return hitRepositoryLimit ? new RenderError(OVER_BUDGET.steps, 'limit') : result
 }

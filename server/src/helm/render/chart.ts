@@ -35,7 +35,7 @@ export interface Chart {
 export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefined {
   const loader = createChartLoader(files)
   const rootChart = loadChartFolder(loader, folder, { parents: [], isBorrowed: false })
-  if (typeof rootChart === 'string') return undefined
+  if ('reason' in rootChart) return undefined
   const charts = [rootChart]
   // The loop also visits the appended charts, so it collects subcharts at every depth.
   for (const { subcharts } of charts) charts.push(...subcharts)

@@ -2,7 +2,7 @@
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { type Result, toPlainValue } from '../functions/signature.ts'
-import { failAsUnsupported, failRendering } from '../model/failure.ts'
+import { failAtLimit, failRendering } from '../model/failure.ts'
 import { isDict, isList, type Value } from '../model/value.ts'
 import type { Statement } from './parse.ts'
 
@@ -31,7 +31,7 @@ export function noteFunctionCall(innermost: Call | undefined, name: string): voi
 
 export function failAtDepthLimit(innermost: Call | undefined): never {
   if (innermost && repeatsCaller(innermost)) failRendering('a helper includes itself without end')
-  failAsUnsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
+  failAtLimit(`it includes more than ${INPUT_LIMITS.chart.depth} levels of templates`)
 }
 
 function repeatsCaller({ body, dot, caller }: Call): boolean {

@@ -5,6 +5,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
+import { formatCount } from '../../base/wording.ts'
 import { type Gap, IN_ALL_NAMESPACES, IN_TARGET, placeNear } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isFluxSource } from '../files/deployers.ts'
@@ -172,7 +173,7 @@ function rankApplication({ application, cluster, optional, depth }: PendingAppli
  */
 function* registerOwnData(search: Search, pending: PendingApplication): Task<void> {
   const prepare = asReadable(pending.application)?.prepare
-  if (!prepare || !isWithinLimits(pending, search.tools)) return
+  if (!prepare || describeExceededLimit(pending, search.tools) !== undefined) return
   const hasVariables = (object: KubernetesObject) => [...object.memo(readConfigData).values()].join().includes('${')
   for (const { object, optional } of withGeneratedObjects(yield* prepare(createContext(search, pending))))
     if (isConfigMapOrSecret(object) && optional === undefined && !hasVariables(object))
@@ -214,8 +215,11 @@ export function findGeneratedObject({ generated = [] }: Build, title: string): K
   return others.length === 0 ? first?.object : undefined
 }
 
-const isWithinLimits = ({ depth }: PendingApplication, { room }: Tools): boolean =>
-  room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
+function describeExceededLimit({ depth }: PendingApplication, { room }: Tools): string | undefined {
+  if (depth > INPUT_LIMITS.kustomizationDepth) return `${INPUT_LIMITS.kustomizationDepth} levels of applications`
+  if (room.applications <= 0) return `${formatCount(INPUT_LIMITS.applications)} applications`
+  return room.objects <= 0 ? `${formatCount(INPUT_LIMITS.builtObjects)} objects` : undefined
+}
 
 /** Applies an application, and counts its objects against the limits. If these are used up, the result is a gap. */
 function* applyWithinLimits(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
@@ -225,9 +229,10 @@ function* applyWithinLimits(pending: PendingApplication, context: Context, tools
     const placedGap = gap.scope.namespaces.type === 'target' ? placeNear(gap, listNamespaces(pending.parent)) : gap
     return yield* applyApplication({ ...application, gap: placedGap }, context)
   }
-  if (!isWithinLimits(pending, tools)) {
+  const limit = describeExceededLimit(pending, tools)
+  if (limit !== undefined) {
     const { title, object } = application
-    const reason = `the objects of ${title} (too many to follow)`
+    const reason = `the objects of ${title} (too many to follow: more than ${limit})`
     const gap: Gap = { id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object }
     return yield* applyApplication({ ...application, type: 'unread', gap }, context)
   }

@@ -1,5 +1,6 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { type Gap, IN_ALL_NAMESPACES, IN_TARGET } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -88,7 +89,7 @@ function readDeepList(object: KubernetesObject): Application[] {
       { object, title, cluster: '' },
       {
         id: `list ${object.uri}`,
-        reason: `the objects of ${title} (nested too deeply)`,
+        reason: `the objects of ${title} (nested too deeply: more than ${INPUT_LIMITS.listDepth} levels of Lists)`,
         cause: { type: 'limit' },
         scope: IN_ALL_NAMESPACES,
       },

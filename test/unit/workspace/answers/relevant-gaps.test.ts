@@ -78,7 +78,10 @@ it('A List that is nested too deeply is a gap', () => {
     'other.yaml': OTHER_BINDING,
   })
   assert.match(answerOf(atDepth(INPUT_LIMITS.listDepth))?.verdict ?? '', /^Allowed/)
-  assert.match(dependsOn(atDepth(INPUT_LIMITS.listDepth + 1)) ?? '', /a List in list\.yaml \(nested too deeply\)/)
+  assert.match(
+    dependsOn(atDepth(INPUT_LIMITS.listDepth + 1)) ?? '',
+    /a List in list\.yaml \(nested too deeply: more than 20 levels/,
+  )
 })
 
 describe('A gap that can only have RoleBindings', () => {

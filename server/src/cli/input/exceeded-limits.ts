@@ -1,0 +1,30 @@
+import { runSync } from '../../base/task.ts'
+import { formatQuantity } from '../../base/wording.ts'
+import { exceedsLimit, mayAddObjects } from '../../cluster/gap.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
+import type { Terminal } from '../terminal/terminal.ts'
+import type { OpenGroup } from './group.ts'
+
+/**
+ * Makes the command exit with 2 if a build has exceeded one of Whichrule's limits. Call it after the command's work: it renders
+ * no chart, so a chart that the command did not need cannot fail it.
+ */
+export function failAtExceededLimits(
+  groups: readonly Pick<OpenGroup, 'snapshot' | 'target'>[],
+  terminal: Terminal,
+): void {
+  const sentences = groups.flatMap(({ snapshot, target }) => {
+    const { built, charts } = runSync(snapshot.targets())
+    return [...built, ...charts.map(({ path, gapsOverLimit }) => ({ path, gaps: [...gapsOverLimit.values()] }))]
+      .filter(({ path }) => target === undefined || snapshot.nameOf(path) === target)
+      .flatMap(({ path, gaps }) =>
+        gaps
+          .filter(gap => exceedsLimit(gap) && mayAddObjects(gap))
+          .map(({ reason }) => `${snapshot.nameOf(path)} is incomplete without ${reason}.`),
+      )
+  })
+  const [first, ...others] = new Set(sentences)
+  if (first === undefined) return
+  const more = others.length > 0 ? ` Limits also affect ${formatQuantity(others.length, 'more source')}.` : ''
+  terminal.fail(`${first}${more} To go on without it, list its folder under "ignore" in ${CONFIG_FILE}.`)
+}
