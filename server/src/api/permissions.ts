@@ -80,6 +80,11 @@ export interface Holders extends AnswerProvenance {
    */
   byOtherVerbs?: Holder[]
   /**
+   * For a request without a name: the subjects that can only send it for the objects in their `resourceNames`, or get
+   * the same data of those objects with another `verb`. Absent if there are none.
+   */
+  forSomeNames?: Holder[]
+  /**
    * The subjects that Kubernetes' default bindings allow, excluding controllers: "Group system:masters has ClusterRole
    * cluster-admin".
    */
@@ -101,8 +106,10 @@ export interface Holder extends PlaceInFile {
    * it.
    */
   grantedIn: string | null
-  /** The alternative verb, such as "list". Only set in `byOtherVerbs`. */
+  /** The alternative verb, such as "list". Never set in `holders`. */
   verb?: string
+  /** The only objects that the rule grants. Only set in `forSomeNames`. */
+  resourceNames?: string[]
   by: string
   /** The parts of `by`. Absent for a default role that is not in the files. */
   byRule?: RoleRuleReference

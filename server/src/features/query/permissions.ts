@@ -80,8 +80,15 @@ export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: 
     const draft = rbac.questions.holders?.(objects, context, request)
     return draft && { ...draft, rows: draft.holders }
   })
-  const byOtherVerbs = rows.filter(({ verb }) => verb)
-  return { holders: rows.filter(({ verb }) => !verb), ...(byOtherVerbs.length > 0 && { byOtherVerbs }), ...rest }
+  const forAllNames = rows.filter(({ resourceNames }) => !resourceNames)
+  const byOtherVerbs = forAllNames.filter(({ verb }) => verb)
+  const forSomeNames = rows.filter(({ resourceNames }) => resourceNames)
+  return {
+    holders: forAllNames.filter(({ verb }) => !verb),
+    ...(byOtherVerbs.length > 0 && { byOtherVerbs }),
+    ...(forSomeNames.length > 0 && { forSomeNames }),
+    ...rest,
+  }
 }
 
 /** Implements `Workspace.whoMay`. For a kubectl command with several requests, the main request is used. */

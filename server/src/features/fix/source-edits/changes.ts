@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../base/group-by.ts'
 import { findWrittenPlace, type KubernetesObject, labelsAddedToSelectors } from '../../../objects/object.ts'
+import { installedChartOf } from '../../../workspace/charts/install.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import { editsForChanges } from '../../../yaml/edit/edit.ts'
@@ -23,14 +24,19 @@ import {
 } from './template.ts'
 
 /** Returns the file edits for the changes of an object, or [] if any change has no editable source. */
-export function writeChanges(built: KubernetesObject, given: readonly Change[], snapshot: Snapshot): FileEdit[] {
+export function writeChanges(
+  built: KubernetesObject,
+  given: readonly Change[],
+  snapshot: Snapshot,
+  namedObjects: readonly KubernetesObject[] = [],
+): FileEdit[] {
   const changes = given.map(change =>
     'value' in change ? { ...change, value: withoutAddedLabels(change.value, built) } : change,
   )
   if (!built.rendered) return editWhereWritten(built, changes, snapshot)
   if (changes.some(change => extendsConditionalItem(built, change, snapshot))) return []
   const byPlace = groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
-  const edits = Array.from(byPlace.values(), samePlace => editChartSources(built, samePlace, snapshot))
+  const edits = Array.from(byPlace.values(), samePlace => editChartSources(built, samePlace, snapshot, namedObjects))
   return edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
@@ -89,6 +95,7 @@ function editChartSources(
   renderedObject: KubernetesObject,
   changes: readonly Change[],
   snapshot: Snapshot,
+  namedObjects: readonly KubernetesObject[],
 ): FileEdit[] {
   const [first] = changes
   if (!first) return []
@@ -103,7 +110,8 @@ function editChartSources(
   const isScalarItem = typeof path.at(-1) === 'number' && nodeAt(renderedObject.document.root, path)?.type === 'scalar'
   const key = previousItem ?? findKeyInTemplate(renderedObject, isScalarItem ? path.slice(0, -1) : path, snapshot)
   if (!key || isInRangeLoop(key)) return []
-  const { hide, reveal } = createReleaseNameMask([renderedObject], key, snapshot)
+  const neighbors = namedObjects.filter(object => installedChartOf(object) === installedChartOf(renderedObject))
+  const { hide, reveal } = createReleaseNameMask([renderedObject, ...neighbors], key, snapshot)
   const pathOfValue = (change: Change) => (change.op === 'insert' ? [...path, change.key] : path)
   const maskedChanges = changes.map(change =>
     'value' in change ? { ...change, value: hide(change.value, pathOfValue(change)) } : change,

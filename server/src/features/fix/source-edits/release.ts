@@ -72,8 +72,8 @@ function findNeighborExpression(
     return findHelperCall(text, keys, neighbor, snapshot)
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
-  // The keys are joined with commas. This matches a subject's name, and any nested "namespace" field.
-  const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
+  // The keys are joined with commas. This matches the name of a subject or a role, and any nested "namespace" field.
+  const node = /^(?:subjects|roleRef),name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
   return node?.type === 'scalar' && node.value === text ? readExpression(neighbor, path, snapshot) : undefined
 }
 
