@@ -14,6 +14,7 @@ import { applyConfiguredSeverity } from '../../rules/severity.ts'
 import { createConditionalTest } from '../../workspace/answers/template-conditions.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
+import { findRenderedBaseline } from '../../workspace/rendered-baseline.ts'
 import { type Cluster, placeInNamespace } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
@@ -97,8 +98,7 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
   const workloadFindings = yield* checkBuiltWorkload(object, build, settings)
   const analyzer = snapshot.reader.policyOf(build.object)?.analyzer
   if (!analyzer?.storage) return workloadFindings
-  // The baseline is not built with kustomize, so it is only compared with objects outside overlays.
-  const findOld = build.overlay === undefined ? settings.findOld : undefined
+  const findOld = chooseBaseline(build, settings)
   let hasReadOtherObjects = false
   const checkInCluster = (cluster: () => Cluster): AnalyzerFinding[] =>
     checkPolicy({ object, analyzer }, settings, {
@@ -122,6 +122,13 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
       ? checkInCluster(() => widerCluster).filter(report => places.has(identifyFindingPlace(report)))
       : firstPassFindings
   return [...withWrittenNames(confirmedFindings, build, settings), ...workloadFindings]
+}
+
+/** The earlier version of a chart is rendered. The other objects of an overlay are compared as written, by the caller. */
+function chooseBaseline(build: BuiltObject, settings: BuiltSettings): FindOld | undefined {
+  const { findOld, snapshot } = settings
+  if (build.overlay === undefined) return findOld
+  return build.object.rendered && findOld.source && findRenderedBaseline(build, findOld.source, snapshot, settings)
 }
 
 /**

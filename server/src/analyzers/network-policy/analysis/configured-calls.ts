@@ -32,13 +32,17 @@ export function listConfiguredCalls({ services, workloads, findConfigMap }: Mani
   const findAddresses = memoize((text: string) => findAddressesInText(text, serviceNames))
   return workloads.flatMap(client =>
     readPodSettings(client, name => findConfigMap(client.namespace, name)).flatMap(setting =>
-      findAddresses(setting.text).flatMap(address => {
+      (isWebPage(setting) ? [] : findAddresses(setting.text)).flatMap(address => {
         const service = servicesByTitle.get(`${address.namespace ?? client.namespace}/${address.service}`)
         return service ? { client, setting, service, servicePort: findServicePort(service, address.port) } : []
       }),
     ),
   )
 }
+
+/** A pod only serves such a file. An address in it is for the reader, or for the reader's browser. */
+const isWebPage = ({ name, text }: Setting): boolean =>
+  /\.x?html?$/i.test(name) || /^\s*<(?:!doctype html|html)\b/i.test(text)
 
 /** Finds the port that an address leads to. If two protocols have its number, TCP is meant. */
 function findServicePort({ ports }: Service, number: number | undefined): ServicePort | undefined {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
-import { isFinalObject } from '../../../objects/object.ts'
+import { canDifferForPolicies, hasUnknownChanges } from '../../../objects/object.ts'
 import type { SelectorRequirement } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../../contract/deployed-objects.ts'
@@ -71,7 +71,9 @@ export function namespaceCoverage(
   isCounted: (workload: Workload) => boolean = () => true,
 ): NamespaceCoverage {
   const countedWorkloads = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)
-  const checkedWorkloads = countedWorkloads.filter(workload => isFinalObject(workload.object) && !isHook(workload))
+  const checkedWorkloads = countedWorkloads.filter(
+    workload => !canDifferForPolicies(workload.object) && !hasUnknownChanges(workload.object) && !isHook(workload),
+  )
   // Generated install files repeat the workloads.
   const copiesPerWorkload = [...groupBy(checkedWorkloads, ({ kind, name }) => `${kind} ${name}`).values()]
   const listUnprotected = (direction: Direction) =>

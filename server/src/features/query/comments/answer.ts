@@ -50,7 +50,7 @@ export function createCommentAnswerer(
     objects.some(({ analyzer }) => analyzer === candidateAnalyzer),
   )
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
-  // Comments in a template are evaluated against its chart, with that template enabled.
+  // Comments in a template are evaluated against its chart.
   const openFile = snapshot.project().charts.isOfChart(resolvePath(uri)) ? uri : undefined
   return createAnswerer(snapshot, { ...options, openFile, askingFile: uri, asked: documentAnalyzers, auditPolicies })
 }

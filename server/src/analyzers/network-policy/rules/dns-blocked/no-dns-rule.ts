@@ -6,7 +6,7 @@ import { coversSelector } from '../../analysis/covers.ts'
 import { allowDnsFix, isDnsPort, mayReachDns, needsNames } from '../../analysis/dns.ts'
 import { canReachDns } from '../../analysis/dns-reach.ts'
 import type { PolicyContext } from '../../analysis/policy-context.ts'
-import { selectedPods } from '../../analysis/selected-pods.ts'
+import { selectedPods, selectedWorkloads } from '../../analysis/selected-pods.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../../model/defaults.ts'
 import type { NetworkPolicyRule } from '../../model/model.ts'
 import { sectionPath } from '../../model/parts.ts'
@@ -31,6 +31,7 @@ export default defineCheck<PolicyContext>()({
     const isWarning =
       blocked.length * 2 >= pods.length &&
       hasDeployed &&
+      !mayHaveFurtherLabels(context) &&
       (overTcp !== undefined ||
         (policy.egress.some(needsNames) && hasOtherObjectsInNamespace(context) && !isOnlyForApi(context)))
     const blockedMessage = pod === undefined ? 'blocked' : 'some'
@@ -45,6 +46,17 @@ export default defineCheck<PolicyContext>()({
     )
   },
 })
+
+/** Whether a template may give the selected pods the labels by which another policy allows DNS. */
+function mayHaveFurtherLabels(context: PolicyContext): boolean {
+  const { policy, lookup } = context
+  const namespace = namespaceOfPolicy(policy)
+  const hasKnownPod = selectedWorkloads(context).some(({ incomplete }) => !incomplete)
+  if (hasKnownPod || !lookup.hasOpenLabels(namespace)) return false
+  return lookup
+    .policiesIn(namespace)
+    .some(({ policy: { egress, podSelector } }) => podSelector !== policy.podSelector && egress.length > 0)
+}
 
 /** One rule for DNS is enough for the same pods, so only the first of their policies by name is reported. */
 const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
