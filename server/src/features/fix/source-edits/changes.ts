@@ -99,6 +99,8 @@ function editChartSources(
 ): FileEdit[] {
   const [first] = changes
   if (!first) return []
+  const namespaceEdit = replaceNamespaceExpression(renderedObject, first, snapshot)
+  if (namespaceEdit) return [namespaceEdit]
   const { path } = first
   const previousItem =
     first.op === 'append' && first.index
@@ -132,6 +134,22 @@ function editChartSources(
   const dashIndent =
     findColumnInText(text, list.start) - findColumnInText(text, spanOfPlace(root, { path, part: 'key' }).start)
   return [reveal(insertAfterTemplateKey(key, column, indentedTo(column + dashIndent)))]
+}
+
+/** A namespace that is one action, which trims no line break. */
+const NAMESPACE_EXPRESSION = /^namespace: +(["']?)\{\{(?!-)[^{}\n]*(?<!-)\}\}\1(?= *(?:#|\r?\n|$))/
+
+/**
+ * Moves one object to a fixed namespace. Its expression is replaced, because the value that it prints is also the
+ * namespace of other objects.
+ */
+function replaceNamespaceExpression(built: KubernetesObject, change: Change, snapshot: Snapshot): FileEdit | undefined {
+  if (change.op !== 'set' || `${change.path.slice(built.path.length)}` !== 'metadata,namespace') return undefined
+  const key = findKeyInTemplate(built, change.path, snapshot)
+  const written = key && NAMESPACE_EXPRESSION.exec(key.text.slice(key.offset))?.[0]
+  if (!key || !written || isInRangeLoop(key)) return undefined
+  const span = { start: key.offset, end: key.offset + written.length }
+  return { uri: key.uri, span, newText: `namespace: ${change.value}` }
 }
 
 /** Finds the source object and path of a built value, by tracing the first scalar inside the value. */
