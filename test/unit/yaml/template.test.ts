@@ -63,7 +63,7 @@ const trees: { when: string; text: string; tree: string }[] = [
   {
     when: 'a variable that Flux or envsubst replaces is a hole',
     text: 'a: ${name}\nb: "x-${name:=web}"\nc: $${kept}\nd: $(also) ${also##*-}\ne: ${f(a, b)}\n',
-    tree: '{a: "<>", b: "x-<>", c: "$${kept}", d: "$(also) ${also##*-}", e: "<>"}',
+    tree: '{a: "<>", b: "x-<>", c: "$${kept}", d: "$(also) <>", e: "<>"}',
   },
   {
     when: 'a key that a template writes leaves its mapping open',

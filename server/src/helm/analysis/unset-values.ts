@@ -4,11 +4,12 @@
  * `dict` hide their paths.
  */
 
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { LoadedChart } from '../load/load.ts'
 import { readListValue } from '../load/metadata.ts'
 import { attemptWithBudget, createRenderBudget, RenderError } from '../model/failure.ts'
 import type { Release } from '../model/types.ts'
-import { type Dict, isDict, isTruthy } from '../model/value.ts'
+import { type Dict, isDict, isTruthy, type Value } from '../model/value.ts'
 import {
   collectDefinitions,
   type Definitions,
@@ -18,8 +19,8 @@ import {
   planRendering,
   runTemplate,
 } from '../render/plan.ts'
-import type { Tracer } from '../template/execute.ts'
 import { findMisspelledKey } from '../template/misspelled-key.ts'
+import { followKeys } from './key-flow.ts'
 
 /** What one template has read. A value is unset if it is missing, empty, zero or false. */
 export interface UnsetValues {
@@ -36,8 +37,10 @@ interface TemplateReads {
   unset: Map<string, Dict>
   /** The keys of the unset values that have led to `required` or `fail`. */
   required: Set<string>
-  stops: boolean
-  readsDependency: boolean
+  /** The keys of the unset values that are used in another way than by printing them through `required`. */
+  used: Set<string>
+  /** True if it reads a missing dependency, calls `fail`, or prints a required value as more than a scalar. */
+  hasUnknownOutput: boolean
 }
 
 const NOT_TRACED: UnsetValues = { keys: new Set(), readsUnknown: true, findMeantKey: () => undefined }
@@ -71,16 +74,16 @@ export function traceUnsetValues(chart: LoadedChart, release: Release): (templat
 const createReads = (): TemplateReads => ({
   unset: new Map(),
   required: new Set(),
-  stops: false,
-  readsDependency: false,
+  used: new Set(),
+  hasUnknownOutput: false,
 })
 
 const toUnsetValues = (
-  { unset, stops, readsDependency }: TemplateReads,
+  { unset, used, hasUnknownOutput }: TemplateReads,
   required: ReadonlySet<string>,
 ): UnsetValues => ({
   keys: new Set(unset.keys()),
-  readsUnknown: stops || readsDependency || [...unset.keys()].some(key => required.has(key)),
+  readsUnknown: hasUnknownOutput || [...used].some(key => required.has(key)),
   findMeantKey: key => findMeantKey(key, unset.get(key)),
 })
 
@@ -95,56 +98,30 @@ function createDependencyTest(plan: Plan): KeyTest {
   return (dict, key) => names.has(key) || (exportsValues && !isTruthy(dict.get(key)?.value ?? null))
 }
 
+/** A placeholder that follows no key in its line. The real value may be a mapping or a list there. */
+const PLACEHOLDER_AS_STRUCTURE = new RegExp(`^(?![ -]*[\\w./-]+: ).*${PLACEHOLDER}`, 'm')
+
 function recordReads(template: PlannedTemplate, definitions: Definitions, suppliesKey: KeyTest, reads: TemplateReads) {
-  const flow = followKeys()
+  const flow = followKeys(key => reads.used.add(key))
   function onRead(dict: Dict, key: string): void {
-    reads.readsDependency ||= suppliesKey(dict, key)
+    reads.hasUnknownOutput ||= suppliesKey(dict, key)
     if (isTruthy(dict.get(key)?.value ?? null)) return
     reads.unset.set(key, dict)
-    flow.add(key)
+    flow.onUnsetRead(key)
   }
-  runTemplate(template, definitions, {
-    onRead,
-    onStop() {
-      reads.stops = true
-      for (const key of flow.listDecidingKeys()) reads.required.add(key)
-    },
-    tracer: {
-      ...flow.tracer,
-      onCall(name, [dict, key]) {
-        if (name === 'hasKey' && isDict(dict) && typeof key === 'string') onRead(dict, key)
-      },
-    },
-  })
-}
-
-interface RunningStatement {
-  keys: Set<string>
-  /** True once its condition is evaluated. The statements of its body are then no part of the condition. */
-  isInBody: boolean
-}
-
-/** Follows keys through conditions, helpers and variables, to know which of them have led to the running statement. */
-function followKeys() {
-  const running: RunningStatement[] = []
-  const keysOfVariables = new WeakMap<object, Set<string>[]>()
-  const add = (key: string) => void running.at(-1)?.keys.add(key)
-  const listDecidingKeys = () => running.flatMap(({ keys }) => [...keys])
-  const tracer: Tracer = {
-    onStatement: () => void running.push({ keys: new Set(), isInBody: false }),
-    onStatementEnd() {
-      const ended = running.pop()
-      if (!running.at(-1)?.isInBody) ended?.keys.forEach(add)
-    },
-    onBranch: () => void Object.assign(running.at(-1) ?? {}, { isInBody: true }),
-    onVariable: (scope, slot) => keysOfVariables.get(scope)?.[slot]?.forEach(add),
-    onAssignment(scope, { slots }) {
-      const variables = keysOfVariables.get(scope) ?? []
-      keysOfVariables.set(scope, variables)
-      for (const slot of slots) variables[slot] = new Set([...(variables[slot] ?? []), ...listDecidingKeys()])
-    },
+  function onCall(name: string, [dict, key]: readonly Value[]): void {
+    if (name === 'hasKey' && isDict(dict) && typeof key === 'string') onRead(dict, key)
+    reads.hasUnknownOutput ||= name === 'fail'
   }
-  return { tracer, add, listDecidingKeys }
+  function onStop(): void {
+    for (const key of flow.onStop()) reads.required.add(key)
+  }
+  try {
+    const { text } = runTemplate(template, definitions, { onRead, onStop, tracer: { ...flow.tracer, onCall } })
+    reads.hasUnknownOutput ||= reads.required.size > 0 && PLACEHOLDER_AS_STRUCTURE.test(text)
+  } finally {
+    flow.onExit()
+  }
 }
 
 function findMeantKey(key: string, dict: Dict | undefined): string | undefined {

@@ -48,7 +48,7 @@ export default defineRule<PolicyContext>()({
       'An egress rule can also show that a connection is needed. Suppose that the policy of "web" allows egress to the pods of "db", which have a Service and listen on the allowed port. The connection is reported if "db" is isolated and has no ingress rule at all.\n\n' +
       'Each cause is reported once, at the policy that lacks a rule. The problem links to the addresses or egress rules that show the need for the connection.',
     exceptions: [
-      'The address is a bare host name, such as DB_HOST=db, or is in a comment line.',
+      'The address is a bare host name, such as DB_HOST=db, or is in a comment line or an HTML page.',
       'The destination itself, or a workload that is allowed to connect, has the same setting. The setting may then come from shared configuration that the blocked workload does not use.',
       'A policy allows the opposite direction between the two workloads, by their labels. For example, an API has the URL of its frontend as an allowed CORS origin, but never connects to the frontend.',
       'An ipBlock may allow the connection, or one of the workloads uses hostNetwork.',
