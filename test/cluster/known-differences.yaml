@@ -148,6 +148,14 @@ the table of default roles: []
 
 access reviews: []
 
+kubectl auth can-i with stars:
+  - cases: ['... * nodes -n shop ...']
+    whichrule: 'no'
+    real: 'yes'
+    reason: >-
+      kubectl also asks in a namespace about a cluster-scoped resource, so a RoleBinding can make it answer "yes".
+      No client sends such a request. Whichrule answers for the real one, and notes what kubectl says.
+
 access reviews with aggregated roles: []
 
 # Audit policies and flags

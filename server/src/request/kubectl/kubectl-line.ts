@@ -145,7 +145,7 @@ function listCommandRequests(
   const objects =
     command.names === 'nothing' ? [undefined] : parseKubectlObjects(name, command, line.args, endOffset, files)
   if ('problem' in objects) return objects
-  const unknownResource = objects.find(object => object?.isUnknown)?.resource
+  const unknownResource = objects.find(object => object?.isUnknown || object?.resource === '*')?.resource
   if (unknownResource !== undefined) {
     const errorOffset = line.args.positional.find(({ text }) => text.includes(unknownResource))?.offset ?? endOffset
     return requestProblem(errorOffset, describeUnknownResource(unknownResource))

@@ -40,7 +40,7 @@ export function formatVerbAndTarget(request: RequestAttributes): string {
   return [verb, formatResource(request), request.name, formatPlace(request)].filter(Boolean).join(' ')
 }
 
-const OF_MANY: ReadonlySet<string> = new Set(['list', 'watch', 'deletecollection'])
+const OF_MANY: ReadonlySet<string> = new Set(['list', 'watch', 'deletecollection', '*'])
 
 /**
  * Formats the namespace: "in shop", "in all namespaces". Empty for a Namespace object, where it would repeat the name.
@@ -48,7 +48,8 @@ const OF_MANY: ReadonlySet<string> = new Set(['list', 'watch', 'deletecollection
 function formatPlace({ apiGroup, resource, namespace, name, verb }: RequestAttributes): string {
   if (apiGroup === '' && resource === 'namespaces' && namespace === name) return ''
   if (namespace !== '') return `in ${namespace === ANY_NAMESPACE ? 'any namespace' : namespace}`
-  return OF_MANY.has(verb) && findResourceInGroup(apiGroup, resource)?.namespaced ? 'in all namespaces' : ''
+  const isNamespaced = resource === '*' || findResourceInGroup(apiGroup, resource)?.namespaced
+  return OF_MANY.has(verb) && isNamespaced ? 'in all namespaces' : ''
 }
 
 /** " acting as alice (dev)" */

@@ -21,7 +21,8 @@ export function findMissingPermissions(
   const { fallbackSubresource: subresource } = request
   if (subresource !== undefined && isHeld(toAuthorizationAttributes({ ...request, subresource }))) return []
   const listPermissionsForVerb = (verb: string) => {
-    const attributes = toAuthorizationAttributes({ ...request, verb })
+    // "pods/*" asks about all pods, and resourceNames has no wildcard.
+    const attributes = toAuthorizationAttributes({ ...request, verb, ...(request.name === '*' && { name: '' }) })
     return [attributes, ...[findAdditionalPermission(attributes, context) ?? []].flat().map(({ asked }) => asked)]
   }
   const primaryPermissions = listPermissionsForVerb(request.verb)

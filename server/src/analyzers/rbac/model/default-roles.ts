@@ -86,7 +86,12 @@ const aggregating = (name: string): AggregationRule => ({
 export const canOperatorsExtendRole = (
   { kind, metadata }: AnyRole,
   { resourceRequest, apiGroup }: RequestAttributes,
-): boolean => resourceRequest && !isBuiltInGroup(apiGroup) && kind === 'ClusterRole' && AGGREGATED.has(metadata.name)
+): boolean =>
+  resourceRequest &&
+  apiGroup !== '*' &&
+  !isBuiltInGroup(apiGroup) &&
+  kind === 'ClusterRole' &&
+  AGGREGATED.has(metadata.name)
 
 /** Whether every cluster creates a role with this name, in some version. */
 export const isDefaultRoleName = (name: string): boolean =>
