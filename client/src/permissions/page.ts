@@ -2,6 +2,7 @@ import {
   formatBindingVia,
   formatDependsOnLines,
   formatHolderAddress,
+  formatHolderLimit,
   formatNamespace,
   formatSource,
   formatTargetNotes,
@@ -42,7 +43,7 @@ export function renderPermissionsPage(
 
 /** Who can send a request: one row for each subject, with a link to each of its bindings. */
 export function renderHolders(
-  { title, holders, byOtherVerbs = [], absentObject, ...notes }: HoldersResult,
+  { title, holders, byOtherVerbs = [], forSomeNames = [], absentObject, ...notes }: HoldersResult,
   canDownload = false,
 ): string {
   const headline = absentObject ? `${title} without this ${absentObject.kind}` : title
@@ -53,6 +54,7 @@ export function renderHolders(
     ),
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${formatSource(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
+    forSomeNames.length > 0 ? `<h2>Only some named objects</h2>\n${holdersHtml(forSomeNames)}` : '',
     answerNotesHtml(notesOf(notes), notes, canDownload),
     foldDefaults(notes.byDefault),
     '</section>',
@@ -72,7 +74,7 @@ function holdersHtml(holders: readonly Holder[]): string {
 /** Renders a link that says where a subject has the permission, followed by the rule that grants it. */
 function grantHtml(holder: Holder): string {
   const scopeParts = [
-    holder.verb,
+    formatHolderLimit(holder),
     formatNamespace(holder.grantedIn),
     holder.onlyIn && `(only in ${holder.onlyIn.join(' and ')})`,
   ]

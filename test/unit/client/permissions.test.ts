@@ -120,6 +120,13 @@ test('a rule that is too large to split stays one row', () => {
   assert.equal(rowsOf(pageOfDev(['dev', 'shop', rule])).length, 3)
 })
 
+test('a page of subjects names those who only have some named objects', () => {
+  const files = granting(['dev', 'shop', `${core('secrets', 'get')}, resourceNames: [db, tls]`])
+  const html = holdersHtml(whoMay(files, 'get secrets'))
+  assert.match(html, /<h2>Only some named objects<\/h2>/)
+  assert.match(rowsOf(html).at(-1) ?? '', /dev.*named db, tls in shop/)
+})
+
 test('a page of subjects has each once, and then those who get the same data with other verbs', () => {
   const files = granting(
     ['dev', 'shop', core('secrets', 'get, list')],

@@ -13,4 +13,5 @@ export interface PermissionsDraft extends Omit<Permissions, 'permissions' | keyo
 
 export interface HoldersDraft extends Omit<Holders, 'holders' | keyof AnswerProvenance> {
   holders: WithLocation<Holder>[]
+  notes?: string[]
 }

@@ -2,6 +2,7 @@ import {
   formatBindingVia,
   formatDependsOnLines,
   formatFileLine,
+  formatHolderLimit,
   formatHolderName,
   formatNamespace,
   formatSource,
@@ -40,7 +41,7 @@ export function formatPermissionsText(
 
 /** Who can send a request: each subject once, with a line for each of its bindings. */
 export function formatHoldersText(
-  { holders, byOtherVerbs, ...notes }: Holders,
+  { holders, byOtherVerbs, forSomeNames, ...notes }: Holders,
   request: ApiRequest,
   view: View,
 ): string {
@@ -49,7 +50,7 @@ export function formatHoldersText(
   const rowOf = (holder: Holder, index: number): GrantRow => ({
     heading: [index === 0 ? formatHolderName(holder) : ''],
     details: [
-      ...(holder.verb ? [holder.verb] : []),
+      ...[formatHolderLimit(holder)].filter(Boolean),
       ...(requestWithoutUser.namespace === ANY_NAMESPACE ? [formatNamespace(holder.grantedIn)] : []),
       formatGrantingRule(holder),
       formatBindingVia(holder),
@@ -65,6 +66,7 @@ export function formatHoldersText(
     paint.bold(toPrintableLine(grantTitle(requestWithoutUser))),
     ...(holders.length === 0 ? [`no one, according to ${formatSource(notes)}`] : tableOf(holders)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
+    ...(forSomeNames ? [paint.bold('Only some named objects'), ...tableOf(forSomeNames)] : []),
     ...noteLines(notes, paint),
   ])
 }

@@ -64,17 +64,20 @@ export function* answerHolders(context: QueryContext, text: OpenText, params: un
 }
 
 /**
- * Shortens `holders` and `byOtherVerbs` to the display limit. Both lists share one limit, and those who can send the
+ * Shortens the lists of subjects to the display limit. They share one limit, and those who can send the
  * request itself come first.
  */
 function limitHolders(result: Holders): Limited<Holders> {
-  const { holders, byOtherVerbs = [] } = result
+  const { holders, byOtherVerbs = [], forSomeNames } = result
   const shownHolders = holders.slice(0, DISPLAY_LIMITS.entries)
+  const shownByOtherVerbs = byOtherVerbs.slice(0, DISPLAY_LIMITS.entries - shownHolders.length)
+  const room = DISPLAY_LIMITS.entries - shownHolders.length - shownByOtherVerbs.length
   return {
     ...result,
     holders: shownHolders,
-    byOtherVerbs: byOtherVerbs.slice(0, DISPLAY_LIMITS.entries - shownHolders.length),
-    ...countLeftOut([...holders, ...byOtherVerbs]),
+    byOtherVerbs: shownByOtherVerbs,
+    ...(forSomeNames && { forSomeNames: forSomeNames.slice(0, room) }),
+    ...countLeftOut([...holders, ...byOtherVerbs, ...(forSomeNames ?? [])]),
   }
 }
 

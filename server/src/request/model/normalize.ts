@@ -79,7 +79,11 @@ export function toApiRequest({ user, groups, verb, resourceRequest, ...parts }: 
  * Whether such a request has no object name, even if one was given: a create request has it in its body, and
  * deletecollection is for many objects. With a path, the name is what the URL contains.
  */
-const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' | 'subresource' | 'path'>): boolean =>
+export const isNameless = ({
+  verb,
+  subresource,
+  path,
+}: Pick<RequestAttributes, 'verb' | 'subresource' | 'path'>): boolean =>
   (verb === 'create' || verb === 'deletecollection') && subresource === '' && path === ''
 
 /** Why resourceNames does not match a request without a name. */

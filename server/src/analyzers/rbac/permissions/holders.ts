@@ -2,15 +2,24 @@ import { formatHolderName } from '../../../api/answer-notes.ts'
 import type { Holder } from '../../../api/permissions.ts'
 import type { ApiRequest } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { memoize } from '../../../base/memoize.ts'
 import type { GrantingRule } from '../../../kubernetes/rule-number.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from '../../../request/model/normalize.ts'
+import {
+  ANY_NAMESPACE,
+  isNameless,
+  normalizeRequest,
+  type RequestAttributes,
+} from '../../../request/model/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../contract/context.ts'
 import type { HoldersDraft, WithLocation } from '../../contract/permissions.ts'
 import { hasConditions } from '../../contract/truth.ts'
+import { describeLiteralStar } from '../analysis/literal-star.ts'
+import type { EffectiveRule } from '../evaluate/aggregate.ts'
 import { createRoleEvaluator, listDefaultGrants, matchBindingNamespace } from '../evaluate/decide.ts'
+import { roleRuleAllows } from '../evaluate/match.ts'
 import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import { findAdditionalPermission } from '../evaluate/required.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
@@ -19,6 +28,13 @@ import { formatDefaultGrants, nameGrantingRule, unknownGrantReason } from './per
 
 /** Finds all subjects that can send the request. The request's own user is ignored. */
 export function findPermissionHolders(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
+  const request = normalizeRequest(asked)
+  const draft = holdersOfRequest(asked, context, index)
+  const holders = [...draft.holders, ...holdersOfSomeNames(request, isAmong(draft.holders, request), context, index)]
+  return { ...draft, holders, notes: [describeLiteralStar(request) ?? []].flat() }
+}
+
+function holdersOfRequest(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
   const { fallbackVerb: verb, ...first } = asked
   const request = normalizeRequest(first)
   const verbHolders = holdersOfAttributes(request, context, index)
@@ -33,6 +49,57 @@ function isAmong(known: readonly Draft[], { namespace }: RequestAttributes): (ho
   const bySubject = groupBy(known, formatHolderName)
   return holder =>
     bySubject.get(formatHolderName(holder))?.some(knownHolder => covers(knownHolder, holder, namespace)) ?? false
+}
+
+/**
+ * For a request without a name, finds the subjects that can only send it for the objects in a rule's resourceNames, or
+ * read those objects with another verb. A name is listed once for each subject and namespace.
+ */
+function holdersOfSomeNames(
+  request: RequestAttributes,
+  isKnown: (holder: Draft) => boolean,
+  context: CheckContext,
+  index: RbacIndex,
+): Draft[] {
+  if (!request.resourceRequest || !['', '*'].includes(request.name)) return []
+  const verbs = [request.verb, ...verbsWithSameData(request)].filter(verb => !isNameless({ ...request, verb }))
+  const additional = findAdditionalPermission(request, context)?.asked
+  const additionalHolders = memoize(
+    (name: string) => additional && isAmong(holdersOfVerb({ ...additional, name }, index).holders, request),
+  )
+  const listed = new Map<string, Draft[]>()
+  return verbs.flatMap(verb =>
+    listNamedGrants({ ...request, verb }, index).flatMap(({ holder, names }) => {
+      if (isKnown(holder)) return []
+      const newNames = names.filter(name => {
+        const key = `${formatHolderName(holder)} ${name}`
+        const earlier = listed.get(key) ?? []
+        if (earlier.some(knownHolder => covers(knownHolder, holder, request.namespace))) return false
+        listed.set(key, [...earlier, holder])
+        return additionalHolders(name)?.(holder) ?? true
+      })
+      const resourceNames = newNames.map(displayText)
+      return resourceNames.length > 0 ? { ...holder, resourceNames, ...(verb !== request.verb && { verb }) } : []
+    }),
+  )
+}
+
+/** Lists each subject with each of its rules that would allow the request, but for its resourceNames. */
+function listNamedGrants(request: RequestAttributes, index: RbacIndex): { holder: Draft; names: readonly string[] }[] {
+  const findNamedRules = memoize((rules: readonly EffectiveRule[]) =>
+    rules.filter(
+      ({ rule }) => rule.resourceNames.length > 0 && roleRuleAllows({ ...rule, resourceNames: [] }, request) === true,
+    ),
+  )
+  return index.bindings
+    .filter(binding => matchBindingNamespace(binding, request) === true)
+    .flatMap(binding =>
+      findNamedRules(index.grantedRules(binding)).flatMap(effective =>
+        binding.model.subjects
+          .flatMap(subject => holderOf(subject, binding, nameGrantingRule(index.roleOf(binding), effective)))
+          .map(holder => ({ holder, names: effective.rule.resourceNames })),
+      ),
+    )
 }
 
 /** Adds the subjects that can read the same data with another verb, such as list instead of get. */
