@@ -5,6 +5,7 @@ import { runSync } from '../base/task.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { type Minor, NEWEST, parseVersionRange } from '../kubernetes/version.ts'
 import { isRequestDocument, parseRequestDocuments } from './document/parse.ts'
+import { expandAuthenticationWarning } from './errors/authentication-warning.ts'
 import { explainObjectError } from './errors/error-causes.ts'
 import { describeUnusableError, parseEscalationErrors, parseForbiddenErrors } from './errors/forbidden.ts'
 import { parseObjectError } from './errors/object-error.ts'
@@ -62,6 +63,8 @@ function parseText(
   const lines = withoutBorders(text)
   const requests = parseForbiddenErrors(lines)
   if (requests.length > 0) return { requests: namespace === ANY_NAMESPACE ? requests.map(widenUnknownScope) : requests }
+  const warningAsLine = expandAuthenticationWarning(text)
+  if (warningAsLine) return parseLine(warningAsLine, files, namespace ?? 'default', NEWEST)
   const explicitNamespace = toChosenNamespace(namespace)
   const escalationRequests = parseEscalationErrors(lines.join(' '), explicitNamespace ?? '')
   if (escalationRequests.length > 0) return { requests: escalationRequests }

@@ -53,7 +53,7 @@ export function buildNewRoleCandidateEdit(
   }
 }
 
-const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
+export const listTakenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
   new Set([
     ...[...roles, ...bindings].map(({ model }) => model.metadata.name),
     ...bindings.map(({ model }) => model.roleRef.name),

@@ -39,7 +39,7 @@ export function buildSubjectCandidateEdits(
     const subjectAccount = { namespace: subject.namespace || binding.namespace, name: subject.name }
     if (subject.kind === 'ServiceAccount' && isDefault({ kind: subject.kind, ...subjectAccount }))
       return replacesDefault
-    // Another name may be that of another program's account, so only `explain` points to it.
+    // Another name may be that of another program's account, so it is never replaced.
     return subject.name === account.name && isMeantForAccount({ binding, subject }, account, index, cluster)
   }
   const mistakes = index.bindings.flatMap(binding =>

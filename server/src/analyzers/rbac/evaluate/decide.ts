@@ -14,6 +14,7 @@ import type { IndexedBinding, IndexedRole, Subject } from '../model/model.ts'
 import type { EffectiveRule } from './aggregate.ts'
 import { evaluateRoleRule } from './evaluate-rule.ts'
 import { roleRuleAllows } from './match.ts'
+import { findMisplacedBinding } from './misplaced-binding.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from './rbac-index.ts'
 import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision, UnboundRole } from './results.ts'
 
@@ -85,7 +86,7 @@ function findDenialCauses(
   evaluate: EvaluateBinding,
   subjects: ReadonlyMap<IndexedBinding, Subject>,
   userBindings: readonly BindingResult[],
-): Pick<RbacDecision, 'outside' | 'bindingsForOtherSubjects' | 'unbound'> {
+): Pick<RbacDecision, 'outside' | 'bindingsForOtherSubjects' | 'misplaced' | 'unbound'> {
   // `rule` is the rule that would allow the request. A group's binding is only worth showing if it has such a rule.
   const outOfScopeBindings = userBindings
     .filter(({ scope, rule, subject }) => scope === false && (rule || subject?.kind !== 'Group'))
@@ -108,6 +109,7 @@ function findDenialCauses(
   return {
     outside: outOfScopeBindings,
     bindingsForOtherSubjects,
+    misplaced: once(() => findMisplacedBinding(request, index)),
     unbound: findUnboundRoles(request, index, includesNearMisses).filter(
       ({ role }) => !isOfOtherRelease(role, request, index),
     ),

@@ -6,6 +6,7 @@ import { type Minor, NEWEST } from '../../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import { isSameObject, type KubernetesObject, readWrittenText } from '../../../objects/object.ts'
 import { canBecomeText, displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { isCertainlyMisplaced } from '../model/built-in-role.ts'
 import { type DefaultRole, defaultRolesAt } from '../model/default-roles.ts'
 import { namespaceOfRbacObject, userOfAccountSubject } from '../model/defaults.ts'
 import {
@@ -168,12 +169,12 @@ export function indexRbac(
       complete: grantedRole.complete || (isAbsenceCertain && !hasPlaceholder(key)),
     }
   }
-  const roleOf = ({ model, namespace, object }: IndexedBinding) =>
+  const roleOf = (binding: IndexedBinding) =>
     resolve(
-      model.roleRef,
-      namespace,
-      hasAllLiveRoles ? !model.incomplete : object.isFromLiveCluster === true && model.roleRef.kind === 'Role',
-      object,
+      binding.model.roleRef,
+      binding.namespace,
+      hasAllLiveRoles ? !binding.model.incomplete : isMissingRoleAbsent(binding, isInFiles),
+      binding.object,
     )
   return {
     get bindings() {
@@ -204,6 +205,13 @@ export function indexRbac(
     boundGroup: name => subjects().boundGroup(name),
     possiblyBound: (user, groups) => subjects().possiblyBound(user, groups),
   }
+}
+
+/** Whether a binding's Role does not exist if the index lacks it. Other Roles can be installed from elsewhere. */
+function isMissingRoleAbsent(binding: IndexedBinding, isInFiles: FileSearch | undefined): boolean {
+  const { kind, name } = binding.model.roleRef
+  if (binding.object.isFromLiveCluster) return kind === 'Role'
+  return isCertainlyMisplaced(binding) && !isInFiles?.({ type: kind, name, namespace: binding.namespace })
 }
 
 /** Roles that are named ${A} and ${B} have the same key. This finds the one whose variable a binding has. */

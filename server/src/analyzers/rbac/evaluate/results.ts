@@ -97,6 +97,8 @@ export interface RbacDecision {
   bindingsForOtherSubjects(): readonly BindingResult[]
   /** The subject of such a binding that was meant for the user. Only `explain` adds it, because it needs the workloads. */
   meantSubject?(): MatchedSubject | undefined
+  /** The user's binding to a built-in Role that would allow it, if the binding were in that Role's namespace. */
+  misplaced?(): IndexedBinding | undefined
   /** Roles without a binding that would allow it, or else those that are likely meant to. */
   unbound: readonly UnboundRole[]
 }

@@ -1,6 +1,8 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
+import { listAnd } from '../../../base/wording.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
+import { readWrittenNamespace } from '../../../objects/applied-to.ts'
 import { isWrittenLiterally, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
@@ -16,10 +18,12 @@ import {
   matchesTemplatedRoleName,
   openShiftRoleNames,
 } from '../analysis/known-roles.ts'
+import { moveBindingFix } from '../analysis/move-binding.ts'
 import type { RbacContext } from '../analysis/rbac-context.ts'
 import { isNameTypo, isNameVariant } from '../analysis/similar-names.ts'
 import { getDeployedRbacIndex, indexDeployedRbac } from '../evaluate/deployed-index.ts'
 import { type RbacIndex, rbacObjectTitle } from '../evaluate/rbac-index.ts'
+import { isCertainlyMisplaced, listNamespacesOfBuiltInRole } from '../model/built-in-role.ts'
 import { findAggregationTarget } from '../model/default-roles.ts'
 import { type AnyBinding, type IndexedRole, isBindingModel } from '../model/model.ts'
 
@@ -36,15 +40,18 @@ export default defineRule<RbacContext>()({
       'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
       'The severity is warning if your files contain the role that you probably meant. For example, roleRef says Role, but the object with that name is a ClusterRole. Another example is a role that has no binding, and whose name differs from roleRef.name only by a typo.',
       'It is also a warning if a Helm chart binds a role that is named after its release, and does not have that role.',
+      'Some built-in roles are Roles, such as extension-apiserver-authentication-reader in kube-system. A binding to such a Role in another namespace is a warning. The namespace of a kustomization often causes this, because it also moves the binding.',
     ].join('\n\n'),
     exceptions: [
       'Every cluster has the role. Examples are view, edit, admin, cluster-admin and the roles whose names start with "system:".',
+      'The binding names a built-in Role, and its namespace is unknown, as in a chart that is not installed by your files.',
       "The role's name is a template expression whose value Whichrule does not know.",
       'Your files have no role of that kind, so the roles are probably defined elsewhere.',
       'A source that Whichrule has not read, such as a remote chart, may contain the role.',
       "The missing role is a ClusterRole, no role has a similar name, and the binding's file has no unused role. Platforms and operators often install ClusterRoles for others to bind.",
     ],
-    fixes: 'The quick fix changes the name or kind in roleRef, so that the binding refers to the existing role.',
+    fixes:
+      'The quick fix changes the name or kind in roleRef, so that the binding refers to the existing role. For a built-in Role, it moves the binding.',
     bad: joinDocuments(
       ROLE,
       bindingExample(SUBJECT, '{apiGroup: rbac.authorization.k8s.io, kind: Role, name: pods-reader}'),
@@ -58,11 +65,23 @@ export default defineRule<RbacContext>()({
     kind: 'This binding grants nothing unless {title} exists. {Source} only {has} {other}.',
     namespace:
       'This binding grants nothing unless {title} exists: it uses the Role in its own namespace. {Source} only {has} {other}.',
+    builtIn:
+      'This binding grants nothing: the built-in Role {name} is in {homes}, not in {namespace}. Move the binding there.',
     near: 'This binding grants nothing unless {title} exists, and it is not in {source}. Did you mean {other}?',
     none: 'This binding grants nothing unless {title} exists, and it is not in {source}.',
   },
   check({ model, object, context }, { report }) {
     if (!context.deployed || !isBindingModel(model) || model.incomplete) return
+    if (isCertainlyMisplaced({ object, model }) && !mayRoleBeInFiles(model, context.deployed())) {
+      const homes = listNamespacesOfBuiltInRole(model)
+      const { roleRef, metadata } = model
+      const index = getDeployedRbacIndex(object, context)
+      // An overlay or a chart that sets the namespace would override the fix.
+      const isMovable = readWrittenNamespace(object) === metadata.namespace
+      const fixes = isMovable ? homes.flatMap(home => moveBindingFix({ object, model }, home, index) ?? []) : []
+      const words = { name: roleRef.name, homes: listAnd(homes), namespace: metadata.namespace }
+      return report('builtIn', atValue([...roleRef.path, 'name']), words, { severity: 'warning', fixes })
+    }
     const { areTogether = areInOneFile } = context
     const missing = missingRole(model, otherObject => areTogether(object, otherObject), context.deployed())
     if (!missing) return
@@ -96,6 +115,16 @@ export default defineRule<RbacContext>()({
     report(why, at, { title, other: similarRole.title }, { severity, related, fixes })
   },
 })
+
+function mayRoleBeInFiles(binding: AnyBinding, deployed: DeployedObjects): boolean {
+  const { name, kind } = binding.roleRef
+  const knownRoles = deployed.memo(indexKnownRoles)
+  return (
+    mayBeInGap(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '') ||
+    (knownRoles.byName.get(name) ?? []).some(role => canReferTo(binding, role)) ||
+    matchesTemplatedRoleName(knownRoles, kind, name)
+  )
+}
 
 /** Checks whether a chart builds the name of a binding's role from its release name. No one else can provide such a role. */
 function isNamedAfterRelease(
@@ -144,11 +173,9 @@ function missingRole(
 ): MissingRole | undefined {
   const { name, kind } = binding.roleRef
   if (name === '' || hasPlaceholder(name) || hasPlaceholder(kind) || isBuiltInRole(name)) return undefined
-  if (mayBeInGap(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '')) return undefined
+  if (mayRoleBeInFiles(binding, deployed)) return undefined
   const knownRoles = deployed.memo(indexKnownRoles)
   const sameNameRoles = knownRoles.byName.get(name) ?? []
-  if (sameNameRoles.some(role => canReferTo(binding, role)) || matchesTemplatedRoleName(knownRoles, kind, name))
-    return undefined
   if (deployed.cluster.memo(openShiftRoleNames).has(name)) return undefined
   const roleOfOtherKind = sameNameRoles.find(role => canReferTo(withKind(binding, role.model.kind), role))
   if (roleOfOtherKind) return { why: 'kind', other: roleOfOtherKind }

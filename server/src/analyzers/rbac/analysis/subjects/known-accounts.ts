@@ -1,4 +1,5 @@
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { readPodTexts } from '../../../../cluster/read-containers.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { DeployedObjects } from '../../../contract/deployed-objects.ts'
@@ -6,6 +7,11 @@ import { indexDeployedRbac } from '../../evaluate/deployed-index.ts'
 import type { RbacIndex } from '../../evaluate/rbac-index.ts'
 import type { AnyBinding, Subject } from '../../model/model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+
+export interface Account {
+  namespace: string
+  name: string
+}
 
 export interface KnownAccount {
   name: string
@@ -54,7 +60,7 @@ export function suggestAccount(
 
 /** The ServiceAccount, and the workloads that run with it. */
 export function objectsOfAccount(
-  { namespace, name }: { namespace: string; name: string },
+  { namespace, name }: Account,
   { serviceAccounts }: RbacIndex,
   cluster: ManifestIndex,
 ): KubernetesObject[] {
@@ -66,3 +72,9 @@ export function objectsOfAccount(
     .filter(workload => readPodTexts(workload).serviceAccountName === name)
   return [...accounts, ...workloads].map(({ object }) => object)
 }
+
+/** Every namespace has the account "default", and a remote chart can create any other. */
+export const canAccountExist = (account: Account, index: RbacIndex, cluster: ManifestIndex): boolean =>
+  account.name === 'default' ||
+  objectsOfAccount(account, index, cluster).length > 0 ||
+  mayBeInGap(cluster, ['ServiceAccount'], account.namespace)

@@ -7,9 +7,9 @@ import type { StepDraft } from '../../../contract/explanation.ts'
 import type { BindingResult, RbacDecision, UnboundRole } from '../../evaluate/results.ts'
 import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { buildBindingStep, buildOutOfScopeStep } from './binding-step.ts'
+import { buildBrokenBindingStep } from './broken-binding.ts'
 import { buildUnboundRoleStep } from './unbound-role.ts'
 import { findClosestBinding } from './verdict.ts'
-import { buildWrongSubjectStep } from './wrong-subject.ts'
 
 /**
  * Builds the explanation tree of a decision: one step for each binding that matches the user, then the near misses.
@@ -38,13 +38,13 @@ export function buildRbacTrace(
     return [{ label: defaultGrant.role, result: 'match', reason, at, object: fallback }]
   }
   const orderedBindings = allowed ? grantingFirst(bindings) : bindings
-  const wrongSubject = buildWrongSubjectStep(decision, request)
-  const decidingBindings = allowed || wrongSubject ? [] : findDecidingBindings(decision, request)
+  const brokenBinding = buildBrokenBindingStep(decision, request)
+  const decidingBindings = allowed || brokenBinding ? [] : findDecidingBindings(decision, request)
   const results = [
     ...new Set([...decidingBindings, ...orderedBindings, ...outOfScopeBindings.filter(({ rule }) => rule)]),
   ]
   return [
-    ...(wrongSubject ? [wrongSubject] : []),
+    ...(brokenBinding ? [brokenBinding] : []),
     ...results
       .slice(0, DISPLAY_LIMITS.items)
       .map(result =>

@@ -7,11 +7,12 @@ import { hasConditions } from '../../../contract/truth.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import { type BindingResult, formatUnknownRole, type RbacDecision, ruleIndexOfResult } from '../../evaluate/results.ts'
 import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
+import { listNamespacesOfBuiltInRole } from '../../model/built-in-role.ts'
 import { formatSubject } from '../../model/words.ts'
 import { formatBindingNamespace, formatBindingResult } from './binding-step.ts'
+import { buildBrokenBindingStep, listAllowedSubjects } from './broken-binding.ts'
 import { formatListResult } from './list-words.ts'
 import { formatUnboundRole } from './unbound-role.ts'
-import { buildWrongSubjectStep, listAllowedSubjects } from './wrong-subject.ts'
 
 /** Returns the one-sentence reason for a decision, with notes: "Rule 1 of ClusterRole viewer allows it". */
 export function formatRbacDecision(
@@ -69,17 +70,18 @@ export function findClosestBinding(
   { bindings, outside }: RbacDecision,
   { namespace }: RequestAttributes,
 ): BindingResult | undefined {
-  const near = bindings.find(
-    ({ answer, nearest, given }) => answer === false && (nearest() || !(given.role || given.isDefault)),
-  )
+  // Any missing role may have been meant for the request, unless it is a built-in one, whose rules are known.
+  const lacksRole = ({ binding, given }: BindingResult) =>
+    !(given.role || given.isDefault) && listNamespacesOfBuiltInRole(binding.model).length === 0
+  const near = bindings.find(result => result.answer === false && (result.nearest() || lacksRole(result)))
   const misplaced = outside.find(({ rule }) => rule || bindings.length === 0)
   return namespace === '' ? (misplaced ?? near) : (near ?? misplaced)
 }
 
 function formatDenial(decision: RbacDecision, request: RequestAttributes, preview?: PreviewAnnotation): string {
   const { bindings, unbound } = decision
-  const wrongSubject = buildWrongSubjectStep(decision, request)?.cause
-  if (wrongSubject) return wrongSubject
+  const brokenBinding = buildBrokenBindingStep(decision, request)?.cause
+  if (brokenBinding) return brokenBinding
   const closest = findClosestBinding(decision, request)
   if (closest) return closest.scope === false ? formatOutside(closest, request) : formatNear(closest)
   const known = bindings.filter(({ answer }) => answer === false)

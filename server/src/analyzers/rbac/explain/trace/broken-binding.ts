@@ -2,11 +2,12 @@ import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { editDistance } from '../../../../kubernetes/nearest.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
-import { atEntry } from '../../../../yaml/path.ts'
+import { atEntry, atKey, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../contract/explanation.ts'
 import { isMeantForAccount } from '../../analysis/subjects/meant-subject.ts'
 import type { MatchedSubject, RbacIndex } from '../../evaluate/rbac-index.ts'
 import type { RbacDecision } from '../../evaluate/results.ts'
+import type { IndexedBinding } from '../../model/model.ts'
 import { formatSubject } from '../../model/words.ts'
 
 /** Finds a subject that can send the request, and that was meant for the request's service account. */
@@ -20,22 +21,23 @@ export function findMeantSubject(
   return account && listAllowedSubjects(decision).find(allowed => isMeantForAccount(allowed, account, index, cluster))
 }
 
-/** Returns the step of a binding that would allow the request if its subject had the right namespace, kind or spelling. */
-export function buildWrongSubjectStep(decision: RbacDecision, request: RequestAttributes): StepDraft | undefined {
+/** Returns the step of a binding that would allow the request, but for its namespace or its subject. */
+export function buildBrokenBindingStep(decision: RbacDecision, request: RequestAttributes): StepDraft | undefined {
+  const misplaced = decision.misplaced?.()
+  if (misplaced) {
+    const flaw = `is not in ${request.namespace}, which has the built-in Role ${misplaced.model.roleRef.name}`
+    return buildStep(misplaced, flaw, atKey([...misplaced.model.metadata.path, 'namespace']))
+  }
   const mistake = decision.meantSubject?.() ?? findMisspelledSubject(decision, request)
   if (!mistake) return undefined
   const { binding, subject } = mistake
-  const reason = `would allow it, but is for ${formatSubject(subject, binding.namespace)}`
-  return {
-    role: 'policy',
-    label: binding.title,
-    result: 'no-match',
-    reason,
-    cause: `${binding.title} ${reason}`,
-    decides: true,
-    at: atEntry(subject.path),
-    object: binding.object,
-  }
+  return buildStep(binding, `is for ${formatSubject(subject, binding.namespace)}`, atEntry(subject.path))
+}
+
+function buildStep({ title, object }: IndexedBinding, flaw: string, at: Place): StepDraft {
+  const reason = `would allow it, but ${flaw}`
+  const cause = `${title} ${reason}`
+  return { role: 'policy', label: title, result: 'no-match', reason, cause, decides: true, at, object }
 }
 
 /** For a user without bindings, finds a subject that can send the request, and whose name is one edit away. */
