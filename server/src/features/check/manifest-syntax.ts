@@ -32,5 +32,7 @@ const isManifest = (uri: string, { text, format }: YamlDocument): boolean =>
 function isFilledInLater(document: YamlDocument, errorOffset: number): boolean {
   const { text, template, lineStarts } = document
   if (template && !findTemplateParts(text).every(part => isVariableInScalar(text, part))) return true
-  return hasScriptPlaceholder(readLine(document, lineAt(lineStarts, errorOffset)))
+  // A placeholder at the end of a line can open the block below it.
+  const line = lineAt(lineStarts, errorOffset)
+  return [Math.max(line - 1, 0), line].some(nearLine => hasScriptPlaceholder(readLine(document, nearLine)))
 }
