@@ -7,6 +7,8 @@ export interface ApiServer {
   mounts: readonly Mount[]
   /** Arguments that kubeadm cannot read, with the type that it expects. */
   misread: readonly { path: Path; wanted: 'list' | 'mapping' | 'string' | 'entry' }[]
+  /** The mounts without a mountPath. They are not in `mounts`. */
+  pathlessMounts?: readonly Mount[]
   /** Lists of arguments that are repeated, so that only the last one counts. */
   repeated?: readonly Path[]
   /** The folder that relative paths start from; undefined if it is not known. */

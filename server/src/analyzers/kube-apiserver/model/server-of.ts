@@ -17,7 +17,16 @@ export function readApiServer(object: KubernetesObject): ApiServer | undefined {
     ...server.mounts.map(mount => mount.mountPath),
     ...server.arguments.map(({ text }) => text.split('=')[0]),
   ]
-  return hasPlaceholder(variablesToPlaceholders(names.join(' '))) ? { ...server, incomplete: true } : server
+  const isUnknown = server.incomplete || hasPlaceholder(variablesToPlaceholders(names.join(' ')))
+  const pathlessMounts = server.mounts.filter(({ mountPath }) => mountPath === '')
+  return {
+    ...server,
+    mounts: server.mounts.filter(({ mountPath }) => mountPath !== ''),
+    // A template or a patch may add the path.
+    pathlessMounts: isUnknown ? [] : pathlessMounts,
+    // The missing path may be the one that a flag needs, and one error is enough.
+    incomplete: isUnknown || pathlessMounts.length > 0,
+  }
 }
 
 /** Reads kube-apiserver's settings from a static pod, or from a k3s, kOps or kubeadm configuration. */

@@ -39,6 +39,17 @@ const kubeadmArguments = defineCheck<ServerContext>()({
   },
 })
 
+const missingMountPath = defineCheck<ServerContext>()({
+  messages: { missing: 'kube-apiserver does not start: this volume has no mountPath. Add its path in the container.' },
+  check({ server }, { report }) {
+    for (const { path, hostPath } of server.pathlessMounts ?? []) {
+      const changes: Change[] = [{ op: 'insert', path, key: 'mountPath', value: hostPath ?? '' }]
+      const fixes = hostPath ? [{ title: `Mount it at ${hostPath}`, changes }] : []
+      report('missing', atEntry(path), {}, { fixes })
+    }
+  },
+})
+
 const sameMountPath = defineCheck<ServerContext>()({
   messages: { twice: 'kube-apiserver does not start: another volume is already mounted at {path}.' },
   check({ server }, { report }) {
@@ -79,9 +90,9 @@ export default defineRule<ServerContext>()({
   severity: 'error',
   docs: {
     finds: 'A kube-apiserver configuration that kubeadm or the kubelet rejects.',
-    why: 'kubeadm rejects extraArgs in the wrong format. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of entries with "name" and "value". In earlier versions, it is a mapping from flag names to values. Every value must be a string, so numbers and booleans need quotes.\n\nkube-apiserver does not start if two of its volumes are mounted at the same path. As a static pod, it also cannot mount a ConfigMap, Secret or PersistentVolumeClaim.\n\nIf a k3s or RKE2 configuration repeats the key kube-apiserver-arg, only the last occurrence is used. The server still starts, so this case is only a warning.',
+    why: 'kubeadm rejects extraArgs in the wrong format. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of entries with "name" and "value". In earlier versions, it is a mapping from flag names to values. Every value must be a string, so numbers and booleans need quotes.\n\nkube-apiserver does not start if one of its volumes has no mountPath, or if two are mounted at the same path. As a static pod, it also cannot mount a ConfigMap, Secret or PersistentVolumeClaim.\n\nIf a k3s or RKE2 configuration repeats the key kube-apiserver-arg, only the last occurrence is used. The server still starts, so this case is only a warning.',
     fixes:
-      "The quick fix converts extraArgs to the format that the file's apiVersion requires, or puts a value in quotes.",
+      "The quick fix converts extraArgs to the format that the file's apiVersion requires, puts a value in quotes, or adds a mountPath.",
     bad: `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 apiServer:
@@ -90,5 +101,5 @@ apiServer:
 `,
     good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
-  checks: [kubeadmArguments, sameMountPath, apiVolumes, repeatedLists],
+  checks: [kubeadmArguments, missingMountPath, sameMountPath, apiVolumes, repeatedLists],
 })
