@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, it } from 'vitest'
+import { printableOutput } from '../../server/src/cli/terminal/printable.ts'
 import type { AcceptedPolicy } from '../../server/src/features/query/coverage.ts'
 import { countEvents } from '../../server/src/node/audit-log/count-events.ts'
 import { buildAuditLogQuery, ENGINES } from '../../server/src/node/audit-log/sql.ts'
@@ -31,13 +32,17 @@ function lineOf(request: RequestAttributes, number: number): string {
 }
 
 const ODD = 'O\'Brien \\ "x" zoë'
+const CONTROL = 'a\tb\nc\x1b[31m\u202e##[d'
 const REQUESTS = fc.sample(anyRequest, { numRuns: 300 })
 const LINES = [
   ...REQUESTS.map(lineOf),
-  ...[{ user: ODD }, { namespace: ODD }, { groups: [ODD] }].map((part, i) =>
+  ...[{ user: ODD }, { namespace: ODD }, { groups: [ODD] }, { user: CONTROL }].map((part, i) =>
     lineOf({ ...(REQUESTS.find(({ resourceRequest }) => resourceRequest) as RequestAttributes), ...part }, 400 + i),
   ),
   lineOf({ ...(REQUESTS[0] as RequestAttributes), resourceRequest: false, path: '/a%20b%2Fc+d' }, 500),
+  ...['/%ff', '/healthz/%ff', '/%', '/%zz'].map((path, i) =>
+    lineOf({ ...(REQUESTS[0] as RequestAttributes), resourceRequest: false, path }, 600 + i),
+  ),
   JSON.stringify({
     ...{ kind: 'Event', apiVersion: 'audit.k8s.io/v1', level: 'Request', stage: 'ResponseComplete', verb: 'create' },
     ...{ requestURI: '/api/v1/nodes', user: { username: 'alice' }, objectRef: { resource: 'nodes', namespace: ODD } },
@@ -65,7 +70,10 @@ for (const engine of ENGINES) {
       ask = await openEngine[engine](file)
     })
     const check = async (accepted: AcceptedPolicy) =>
-      assert.deepEqual(sorted(await ask(buildAuditLogQuery(engine, accepted))), sorted(expectedRows(accepted)))
+      assert.deepEqual(
+        sorted(await ask(printableOutput(buildAuditLogQuery(engine, accepted), 'text', false))),
+        sorted(expectedRows(accepted)),
+      )
 
     it('for texts with quotes, backslashes and escapes', () =>
       check({
@@ -75,6 +83,9 @@ for (const engine of ENGINES) {
         }),
         version: 37,
       }))
+
+    it('for control characters, and for URLs that cannot be decoded', () =>
+      check({ policy: policyOf({ rules: [{ users: [CONTROL] }, { nonResourceURLs: ['/healthz*'] }] }), version: 37 }))
 
     it('for random policies', () =>
       fc.assert(

@@ -105,7 +105,6 @@ function findWordingParsers(source: string): number[] {
 const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
   'only formats: punctuation, escaping or line breaks': [
     'server/src/base/wording.ts',
-    'server/src/cli/formats/coverage.ts',
     'server/src/cli/formats/served.ts',
   ],
   'reads the output of another program': [

@@ -1,5 +1,6 @@
 import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/shared/recordings.ts'
 import type { Coverage } from '../../api/coverage.ts'
+import { codeInTable, escapeMarkdown } from '../../base/markdown.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { groupCoverageRows } from '../../features/query/coverage-rows.ts'
 import { formatLogCoverage, type LogWords } from '../../node/audit-log/words.ts'
@@ -32,10 +33,10 @@ function text(coverage: Coverage, paint: Paint): string {
 
 function markdown(coverage: Coverage): string {
   const rows = groupCoverageRows(coverage).flatMap(([group, groupRows]) => [
-    `| **${group}** | | | |`,
+    `| **${escapeMarkdown(group)}** | | | |`,
     ...groupRows.map(row => {
-      const request = row.request === '' ? '' : `\`${row.request}\``
-      return `| ${row.title.replaceAll('|', '\\|')} | ${formatRecordedLevel(row)} | ${formatDecidingRule(row)} | ${request} |`
+      const request = row.request === '' ? '' : codeInTable(toPrintableLine(row.request))
+      return `| ${escapeMarkdown(toPrintableLine(row.title))} | ${formatRecordedLevel(row)} | ${formatDecidingRule(row)} | ${request} |`
     }),
   ])
   const table = ['| operation | logged | by | for example |', '| --- | --- | --- | --- |', ...rows, ''].join('\n')
@@ -77,8 +78,8 @@ function logAsMarkdown({ log }: Coverage): string[] {
   const logWords = formatLogCoverage(log)
   if (log.events === 0) return [`${logWords.title}\n`, ...notesOn(logWords)]
   const cells = logWords.rows.map(({ share, size, events, what, level }) => {
-    const label = level === '' ? `\`${toPrintableLine(what)}\`` : `**${what}** (${level})`
-    return `| ${label.replaceAll('|', '\\|')} | ${share} | ${size} | ${events} |`
+    const label = level === '' ? codeInTable(toPrintableLine(what)) : `**${what}** (${level})`
+    return `| ${label} | ${share} | ${size} | ${events} |`
   })
   const table = [
     `${logWords.title}\n`,

@@ -24,6 +24,9 @@ interface Dialect {
   text(value: string): string
 }
 
+/** The characters that the terminal's output replaces, also the "[" of a workflow command. Literals have them as codes. */
+const UNPRINTABLE = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]|(?<=##)\[/gu
+
 const DIALECTS: Readonly<Record<Engine, Dialect>> = {
   clickhouse: {
     parsed: `JSONExtract(event, 'Tuple(kind String, apiVersion String, stage String, requestURI String, verb String,
@@ -33,7 +36,8 @@ const DIALECTS: Readonly<Record<Engine, Dialect>> = {
     path: "decodeURLComponent(substringIndex(e.requestURI, '?', 1))",
     sharesOne: 'hasAny',
     startsWith: 'startsWith',
-    text: value => `'${value.replace(/['\\]/g, '\\$&')}'`,
+    text: value =>
+      `'${value.replace(/['\\]/g, '\\$&').replace(UNPRINTABLE, char => Buffer.from(char).toString('hex').replace(/../g, '\\x$&'))}'`,
   },
   duckdb: {
     parsed: `json_transform(TRY_CAST(event AS JSON), '{"kind": "VARCHAR", "apiVersion": "VARCHAR", "stage": "VARCHAR",
@@ -41,10 +45,12 @@ const DIALECTS: Readonly<Record<Engine, Dialect>> = {
       "objectRef": {"resource": "VARCHAR", "subresource": "VARCHAR", "apiGroup": "VARCHAR", "namespace": "VARCHAR",
       "name": "VARCHAR"}}')`,
     bytes: 'strlen',
-    path: "url_decode(split_part(e.requestURI, '?', 1))",
+    // url_decode fails if the result is not UTF-8. Such a path is compared as it was sent.
+    path: "coalesce(try(url_decode(split_part(e.requestURI, '?', 1))), split_part(e.requestURI, '?', 1))",
     sharesOne: 'list_has_any',
     startsWith: 'starts_with',
-    text: value => `'${value.replaceAll("'", "''")}'`,
+    text: value =>
+      `'${value.replaceAll("'", "''").replace(UNPRINTABLE, char => `' || chr(${char.codePointAt(0)}) || '`)}'`,
   },
 }
 
