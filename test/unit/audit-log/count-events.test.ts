@@ -29,6 +29,21 @@ const EVENT = {
 const line = lineOf(EVENT)
 
 describe('countEvents', () => {
+  it('gives the same counts and sizes however a log was saved', () => {
+    const { kind, apiVersion, ...item } = EVENT
+    const events = [EVENT, { ...EVENT, verb: 'delete' }]
+    const summarize = (text: string) => [...countsOf(text).values()]
+    const wanted = summarize(events.map(event => `${JSON.stringify(event)}\n`).join(''))
+    for (const text of [
+      JSON.stringify(events),
+      JSON.stringify(events, null, 2),
+      `${events.map(event => JSON.stringify(event)).join('')}\r\n`,
+    ])
+      assert.deepEqual(summarize(text), wanted)
+    const list = JSON.stringify({ kind: `${kind}List`, apiVersion, items: [item, item] })
+    assert.deepEqual([summarize(`${list}\n`)[0]?.events, countsOf(`${list}\n`).has('')], [2, false])
+  })
+
   it('adds up events that differ only in what no policy can distinguish', () => {
     const other = lineOf({
       ...EVENT,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { Readable } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { it } from 'vitest'
-import { readCompleteLines } from '../../../server/src/node/audit-log/read-log.ts'
+import { readLogParts } from '../../../server/src/node/audit-log/log-parts.ts'
 
 const TEXT = Array.from({ length: 50_000 }, (_, i) => `{"number":${i}}\n`).join('')
 
@@ -14,7 +14,7 @@ async function read(bytes: Uint8Array): Promise<{ text: string; error: string }>
     for (let i = 0; i < bytes.length; i += 10_000) yield bytes.subarray(i, i + 10_000)
   }
   try {
-    for await (const part of readCompleteLines(stream())) parts.push(part)
+    for await (const part of readLogParts(stream())) parts.push(part)
     return { text: text(), error: '' }
   } catch (error) {
     return { text: text(), error: (error as Error).message }
@@ -40,7 +40,7 @@ it('A small file that unpacks to gigabytes is only unpacked as far as it is read
   const piece = gzipSync(Buffer.alloc(10_000_000, '\n'))
   const stream = Readable.from([Buffer.concat(Array.from({ length: 200 }, () => piece)), piece])
   const before = process.memoryUsage().arrayBuffers
-  const parts = readCompleteLines(stream)
+  const parts = readLogParts(stream)
   await parts.next()
   assert(process.memoryUsage().arrayBuffers - before < 500_000_000)
   await parts.return(undefined)

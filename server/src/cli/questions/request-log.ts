@@ -1,32 +1,34 @@
 /** Reads `--requests`: a list of requests, the log of a pod, an audit log, or Hubble's flows. */
 
 import type { ApiRequest, Request } from '../../api/request.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { runSync } from '../../base/task.ts'
 import { formatQuantity, listFirstNames } from '../../base/wording.ts'
 import type { LogScope } from '../../features/query/log-scope.ts'
+import { isAuditEvent } from '../../request/document/audit-event.ts'
 import {
   eventTargetKey,
   haveSameSender,
   type LoggedOutcome,
   listAuthorizedVerbs,
-  listLoggedEvents,
   readEventObjectName,
   readEventOutcome,
   readEventUserName,
   readLoggedRequest,
 } from '../../request/document/logged-event.ts'
 import { readDocumentRequests } from '../../request/document/parse.ts'
+import { parseJsonObject } from '../../request/document/split-log.ts'
 import { connectionOfFlow, type Flow, labeledFlowKey } from '../../request/flow/flow.ts'
 import { readJsonFlow } from '../../request/flow/json.ts'
-import { parseJsonLine, readHubbleFlows } from '../../request/flow/parse.ts'
+import { readHubbleFlows } from '../../request/flow/parse.ts'
 import type { JsonObject } from '../../request/model/value.ts'
 import type { WrittenConnection } from '../../request/model/written.ts'
 import { isErrorText, parseRequest } from '../../request/parse-request.ts'
 import { placeEnds } from '../../request/resolve/place-ends.ts'
 import { resolveRequests } from '../../request/resolve/resolve-requests.ts'
 import { CommandError } from '../arguments/command.ts'
-import { type NumberedLine, readLineBatches } from '../input/lines.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import { type NumberedRecord, readRecordBatches } from './log-records.ts'
 import type { RequestContext } from './requests.ts'
 
 /** The requests of one text or event, and of all its repeats. */
@@ -80,9 +82,9 @@ export class RequestLog {
 
   /** Yields each entry when it first appears, so that a pipe that stays open gets answers. Fails if there is none. */
   async *read(terminal: Terminal): AsyncGenerator<LogEntry> {
-    for await (const lines of readLineBatches(this.source, terminal)) {
+    for await (const records of readRecordBatches(this.source, terminal)) {
       const knownCount = this.entries.length
-      for (const line of lines) this.addLine(line)
+      for (const record of records) this.addRecord(record)
       yield* this.entries.slice(knownCount)
     }
     const { count, example } = this.skipped
@@ -95,35 +97,39 @@ export class RequestLog {
   }
 
   /** JSON is parsed only once, and not by the YAML parser, which is too slow for a log. */
-  private addLine(line: NumberedLine): void {
-    const json = parseJsonLine(line.text)
-    const events = json ? listLoggedEvents(json) : []
-    const flows = json ? [readJsonFlow(json) ?? []].flat() : readHubbleFlows(line.text)
-    for (const event of events) this.addEvent(event, line)
-    for (const flow of flows) this.addFlow(flow, line)
-    if (events.length + flows.length > 0) this.isRecorded = true
-    else this.addText(line, json)
+  private addRecord(record: NumberedRecord): void {
+    const { json, text } = record
+    const event = json && isAuditEvent(json) ? json : undefined
+    const unreadable = json ? undefined : describeUnreadableText(text)
+    if (event) this.addEvent(event, record)
+    else if (unreadable) this.skip(record, unreadable)
+    else {
+      const flows = json ? [readJsonFlow(json) ?? []].flat() : readHubbleFlows(text)
+      for (const flow of flows) this.addFlow(flow, record)
+      if (flows.length === 0) this.addText(record)
+    }
   }
 
-  private addEvent(event: JsonObject, line: NumberedLine): void {
+  private addEvent(event: JsonObject, record: NumberedRecord): void {
+    this.isRecorded = true
     const outcome = readEventOutcome(event)
     // Half of a typical log has the stage RequestReceived, which is only worth a mention if there is nothing else.
-    if (!outcome) this.skipped.example ||= `Line ${line.number}: The event has no response status, or status 401.`
-    const sender = outcome && this.findSender(event, line)
+    if (!outcome) this.skipped.example ||= `Line ${record.line}: The event has no response status, or status 401.`
+    const sender = outcome && this.findSender(event, record)
     if (!sender) return
-    if (sender.isInFiles) this.countEvent(event, outcome, sender)
+    if (sender.isInFiles) this.countEvent(event, outcome, sender, record)
     else this.unknownUsers.set(sender.name, (this.unknownUsers.get(sender.name) ?? 0) + 1)
   }
 
   /** Looks up the event's user in the files, once for each user. Returns undefined for an invalid event. */
-  private findSender(event: JsonObject, line: NumberedLine): Sender | undefined {
+  private findSender(event: JsonObject, record: NumberedRecord): Sender | undefined {
     const name = readEventUserName(event) || 'no user'
     const sameNameSenders = this.senders.get(name) ?? []
     const knownSender = sameNameSenders.find(({ firstEvent }) => haveSameSender(firstEvent, event))
     if (knownSender) return knownSender
     const request = readLoggedRequest(event)
     if ('misread' in request) {
-      this.skip(line, request.misread.message)
+      this.skip(record, request.misread.message)
       return undefined
     }
     const sender = { ...this.context.findScope(request), name, firstEvent: event, entries: new Map() }
@@ -131,52 +137,59 @@ export class RequestLog {
     return sender
   }
 
-  private countEvent(event: JsonObject, outcome: LoggedOutcome, { entries, isNameListed }: Sender): void {
+  private countEvent(event: JsonObject, outcome: LoggedOutcome, sender: Sender, record: NumberedRecord): void {
+    const { entries, isNameListed } = sender
     const target = eventTargetKey(event, { isNameListed, guardedGroup: this.context.guardedGroup })
-    this.eventCount++
     for (const verb of listAuthorizedVerbs(event)) {
       const key = `${outcome} ${verb} ${target}`
       if (!entries.has(key)) {
         const request = readLoggedRequest(event, verb)
-        if ('misread' in request) return
+        if ('misread' in request) {
+          this.skip(record, request.misread.message)
+          return
+        }
         entries.set(key, this.createEntry(outcome, { requests: [request] }))
       }
       const entry = entries.get(key) as LogEntry
       entry.count++
       if (outcome === 'refused' || entry.names.size < 2) entry.names.add(readEventObjectName(event))
     }
+    this.eventCount++
   }
 
-  private addFlow(flow: Flow, line: NumberedLine): void {
+  private addFlow(flow: Flow, record: NumberedRecord): void {
+    this.isRecorded = true
     const connection = connectionOfFlow(flow)
-    if ('problem' in connection) this.skip(line, connection.problem.message)
-    else if (connection.wasAllowed || connection.wasDenied) this.countFlow(connection, line)
-    else this.skip(line, 'The flow shows no policy verdict, or no direction.')
+    if ('problem' in connection) this.skip(record, connection.problem.message)
+    else if (connection.wasAllowed || connection.wasDenied) this.countFlow(connection, record)
+    else this.skip(record, 'The flow shows no policy verdict, or no direction.')
   }
 
-  private countFlow(connection: WrittenConnection, line: NumberedLine): void {
+  private countFlow(connection: WrittenConnection, record: NumberedRecord): void {
     const key = labeledFlowKey(connection)
     const parsed =
       this.entriesByKey.get(key) ?? runSync(resolveRequests({ requests: [connection] }, this.context.files))
-    if ('problem' in parsed) this.skip(line, parsed.problem.message)
+    if ('problem' in parsed) this.skip(record, parsed.problem.message)
     else {
       this.eventCount++
       this.count(key, connection.wasAllowed ? 'worked' : 'refused', parsed)
     }
   }
 
-  private addText(line: NumberedLine, json: JsonObject | undefined): void {
+  private addText(record: NumberedRecord): void {
+    // A line can have a prefix, such as the file name that grep prints.
+    const { text, json = text.endsWith('}') ? parseJsonObject(text.slice(text.indexOf('{'))) : undefined } = record
     const { files, namespace, chosenNamespace, kubernetesVersion } = this.context
     const document = json && readDocumentRequests(json)
     const results =
       document && 'requests' in document
         ? document.requests.map(request => runSync(resolveRequests({ requests: [request] }, files)))
-        : [parseRequest(line.text, files, namespace, kubernetesVersion)]
-    const isError = isErrorText(line.text)
+        : [parseRequest(text, files, namespace, kubernetesVersion)]
+    const isError = isErrorText(text)
     if (isError) this.isRecorded = true
     for (const parsed of results) {
       const result = runSync(placeEnds(parsed, chosenNamespace, files?.names))
-      if ('problem' in result) this.skip(line, result.problem.message, isError)
+      if ('problem' in result) this.skip(record, result.problem.message, isError)
       else this.count(JSON.stringify([isError, result.requests]), isError ? 'error' : 'typed', result)
     }
   }
@@ -193,10 +206,17 @@ export class RequestLog {
   }
 
   /** Counts a line without a request. An error that cannot be answered is a better example than a log's first line. */
-  private skip({ number }: NumberedLine, reason: string, isError = false): void {
+  private skip({ line }: NumberedRecord, reason: string, isError = false): void {
     if (this.skipped.count++ === 0 || (isError && !this.skipped.isError))
-      Object.assign(this.skipped, { example: `Line ${number}: ${reason}`, isError })
+      Object.assign(this.skipped, { example: `Line ${line}: ${reason}`, isError })
   }
+}
+
+/** Says why a text is not given to the request parser, which could mistake a part of it for an error message. */
+function describeUnreadableText(text: string): string | undefined {
+  const limit = INPUT_LIMITS.smallFileBytes
+  if (text.length > limit) return `The text is not valid JSON, and has more than ${limit / 1_000_000} MB.`
+  return /^\{\r?\n|"auditID"/.test(text) ? 'The JSON value is damaged or cut off.' : undefined
 }
 
 export type ParsedLine = Pick<LogEntry, 'requests' | 'main'>

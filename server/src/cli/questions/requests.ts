@@ -1,16 +1,15 @@
 import { findAnsweringAnalyzers } from '../../features/query/answers.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { ClusterQuestion } from '../../node/targets/cluster.ts'
-import { listLoggedEvents } from '../../request/document/logged-event.ts'
+import { isAuditEvent } from '../../request/document/audit-event.ts'
 import { parseObjectError } from '../../request/errors/object-error.ts'
 import { isPodError } from '../../request/errors/pod-errors.ts'
-import { parseJsonLine } from '../../request/flow/parse.ts'
 import type { RequestFiles } from '../../request/model/request-files.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { parseFileDescriptor } from '../arguments/arguments.ts'
-import { readLineBatches } from '../input/lines.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import { readRecordBatches } from './log-records.ts'
 
 /** What the meaning of a request can depend on. */
 export interface RequestContext {
@@ -33,9 +32,9 @@ export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQues
 export async function clusterQuestionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
   if (parseFileDescriptor(source) !== undefined) return {}
   let question = NOTHING
-  for await (const lines of readLineBatches(source, terminal)) {
-    for (const { text } of lines) {
-      if (listLoggedEvents(parseJsonLine(text) ?? {}).length > 0) return {}
+  for await (const records of readRecordBatches(source, terminal)) {
+    for (const { text, json } of records) {
+      if (json && isAuditEvent(json)) return {}
       question = withNeedsOf(question, text)
     }
   }

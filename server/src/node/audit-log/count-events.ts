@@ -1,7 +1,9 @@
 import type { LogVolume } from '../../api/coverage.ts'
 import type { AuditLevel, AuditStage } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
-import { readAuditEventRequest } from '../../request/document/audit-event.ts'
+import { isAuditEvent, readAuditEventRequest } from '../../request/document/audit-event.ts'
+import { parseJsonObject, splitLog } from '../../request/document/split-log.ts'
+import { type JsonObject, readTextField } from '../../request/model/value.ts'
 import { addBodySizes, type BodySizes, emptyBodySizes } from './body-sizes.ts'
 
 /** The parts of an audit event that an audit policy can distinguish. */
@@ -11,40 +13,49 @@ export interface LoggedEvent {
   request: ApiRequest
 }
 
-/** Counts keyed by the JSON of a `LoggedEvent`. The key "" counts lines that are not valid audit events. */
+/** Counts keyed by the JSON of a `LoggedEvent`. The key "" counts the records that are not valid audit events. */
 export type EventCounts = Map<string, LogVolume & { bodies?: BodySizes }>
 
 /** The placeholder for object names that the policy does not mention. No real name contains a slash. */
 const OTHER_NAME = '/'
 
 /**
- * Counts the audit events in a chunk of complete lines, keyed by the JSON of their level, stage and request. `names`
- * are the policy's resourceNames; all other names are counted together.
+ * Counts the audit events in a part of a log, keyed by the JSON of their level, stage and request. `names` are the
+ * policy's resourceNames; all other names are counted together. Sizes are those of one compact line for each event, as
+ * kube-apiserver writes it.
  */
-export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): EventCounts {
+export function countEvents(part: Uint8Array, names: ReadonlySet<string>): EventCounts {
   // Latin-1 is the fastest decoding. Only the few result keys are decoded as UTF-8, at the end.
-  const text = Buffer.from(lines.buffer, lines.byteOffset, lines.length).toString('latin1')
+  const text = Buffer.from(part.buffer, part.byteOffset, part.length).toString('latin1')
   const counts: EventCounts = new Map()
-  for (let start = 0, end = 0, nextEventStart = 0; start < text.length; start = end + 1) {
-    end = text.indexOf('\n', start)
-    if (end < 0) end = text.length
-    if (nextEventStart >= 0 && nextEventStart <= start) nextEventStart = text.indexOf(BEGINNING, start + 1)
-    // If another event starts within the line, the first event was truncated.
-    const isCompleteEvent = (nextEventStart < 0 || nextEventStart > end) && text[end - 1] === '}'
-    const eventKey = (isCompleteEvent && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
-    if (eventKey === undefined) continue
-    const count = counts.get(eventKey) ?? { events: 0, bytes: 0 }
-    if (count.events++ === 0) counts.set(eventKey, count)
-    count.bytes += end + 1 - start
-    // Only the levels Request and RequestResponse have bodies.
-    if (!eventKey.startsWith('{"level":"Request')) continue
-    count.bodies ??= emptyBodySizes()
-    addBodySizes(count.bodies, text.slice(start, end))
+  const addEvent = (start: number, end: number): boolean => {
+    const json = text.slice(start, end)
+    const eventKey = readQuickly(json, names)
+    const event = eventKey === undefined ? readSlowly(json, names) : { eventKey, json }
+    if (event) addToCounts(counts, event.eventKey, event.json)
+    return event !== undefined
   }
+  splitLog(text, {
+    readLine: addEvent,
+    visit({ type, start, end }) {
+      if (type === 'text' || !addEvent(start, end)) addToCounts(counts, '', text.slice(start, end))
+    },
+  })
   return new Map(Array.from(counts, ([eventKey, count]) => [fromBytes(eventKey), count]))
 }
 
+function addToCounts(counts: EventCounts, eventKey: string, json: string): void {
+  const count = counts.get(eventKey) ?? { events: 0, bytes: 0 }
+  if (count.events++ === 0) counts.set(eventKey, count)
+  count.bytes += json.length + 1
+  // Only the levels Request and RequestResponse have bodies.
+  if (!eventKey.startsWith('{"level":"Request')) return
+  count.bodies ??= emptyBodySizes()
+  addBodySizes(count.bodies, json)
+}
+
 const fromBytes = (text: string): string => Buffer.from(text, 'latin1').toString()
+const toBytes = (text: string): string => Buffer.from(text).toString('latin1')
 
 const BEGINNING = '{"kind":"Event","apiVersion":"audit.k8s.io/'
 const TEXT = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`
@@ -58,7 +69,7 @@ const EVENT = new RegExp(
     String.raw`${BEGINNING}\w+","level":${PLAIN},"auditID":${TEXT},"stage":${PLAIN}`,
     String.raw`,"requestURI":"(/[^"\\?]*)(?:\?[^"\\]*(?:\\.[^"\\]*)*)?","verb":${PLAIN}`,
     String.raw`,"user":\{(?:"username":${PLAIN})?(?:,?"uid":${TEXT})?(?:,?"groups":\[((?:"[^"\\]*",?)*)\])?`,
-    String.raw`(?:,?"extra":\{(?:${TEXT}|[^"}])*\})?\}`,
+    String.raw`(?:,?"extra":\{(?:${TEXT}|[^"{}])*\})?\}`,
     String.raw`(?:,"sourceIPs":\[(?:${TEXT},?)*\])?(?:,"userAgent":${TEXT})?`,
     String.raw`(?:,"objectRef":\{"resource":${PLAIN}(?:,"namespace":${PLAIN})?(?:,"name":${ASCII})?`,
     `(?:,"uid":${TEXT})?(?:,"apiGroup":${PLAIN})?(?:,"apiVersion":${TEXT})?(?:,"resourceVersion":${TEXT})?`,
@@ -67,22 +78,30 @@ const EVENT = new RegExp(
   'y',
 )
 
-function matchEvent(text: string, start: number): RegExpExecArray | null {
-  EVENT.lastIndex = start
+function matchEvent(json: string): RegExpExecArray | null {
+  EVENT.lastIndex = 0
   try {
-    return EVENT.exec(text)
+    return EVENT.exec(json)
   } catch {
     // Millions of repetitions overflow the stack of a regular expression.
     return null
   }
 }
 
+/** Searches for the end of the key, because a rare first letter is found much faster. */
+function hasAuditId(json: string, start: number): boolean {
+  for (let at = json.indexOf('ID"', start); at >= 0; at = json.indexOf('ID"', at + 1))
+    if (json.endsWith('"audit', at)) return true
+  return false
+}
+
 /**
  * The fast path: extracts an event's key with a regular expression. Returns undefined if the line needs a JSON parser.
  */
-function readQuickly(text: string, start: number, names: ReadonlySet<string>): string | undefined {
-  const match = matchEvent(text, start)
-  if (!match) return undefined
+function readQuickly(json: string, names: ReadonlySet<string>): string | undefined {
+  const match = matchEvent(json)
+  // Only the start is read, which does not show that another event follows in the line.
+  if (!match || hasAuditId(json, EVENT.lastIndex)) return undefined
   const [, level, stage, path = '', verb, user = '', groups = '', resource, namespace, name, apiGroup, subresource] =
     match
   if (resource === undefined && path.includes('%')) return undefined
@@ -96,24 +115,25 @@ function readQuickly(text: string, start: number, names: ReadonlySet<string>): s
   return `{"level":"${level}","stage":"${stage}","request":{"user":${userJson},"verb":"${verb}",${resourceOrPathJson}}}`
 }
 
-/**
- * The fallback: extracts an event's key with JSON.parse. Returns "" for an invalid event, and undefined for an empty
- * line.
- */
-function readSlowly(line: string, names: ReadonlySet<string>): string | undefined {
-  if (line.trim() === '') return undefined
+/** The fallback: extracts an event's key with JSON.parse, and removes its indentation. Undefined if it is no event. */
+function readSlowly(json: string, names: ReadonlySet<string>): { eventKey: string; json: string } | undefined {
   // An exception for each line of another kind of file would be slow.
-  if (!line.includes('"Event"')) return ''
+  const event = /"(?:Event|requestURI)"/.test(json) ? parseJsonObject(fromBytes(json)) : undefined
+  const request = event && isAuditEvent(event) ? readAuditEventRequest(event) : undefined
+  if (!event || !request || 'misread' in request) return undefined
+  const { labels, actingAs, path, ...rest } = request
+  const requestTarget = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }
+  const [level, stage] = [readTextField(event, 'level'), readTextField(event, 'stage')]
+  const eventKey = toBytes(JSON.stringify({ level, stage, request: { ...rest, ...requestTarget } }))
+  return { eventKey, json: /^\{(?:"\w+":)?\s/.test(json) ? compact(event, json) : json }
+}
+
+function compact(event: JsonObject, json: string): string {
   try {
-    const event = JSON.parse(fromBytes(line))
-    const request = readAuditEventRequest(event)
-    if (event.kind !== 'Event' || !event.apiVersion.startsWith('audit.k8s.io/') || 'misread' in request) return ''
-    const { labels, actingAs, path, ...rest } = request
-    const requestTarget = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }
-    const keyFields = { level: event.level, stage: event.stage, request: { ...rest, ...requestTarget } }
-    return Buffer.from(JSON.stringify(keyFields)).toString('latin1')
+    return toBytes(JSON.stringify(event))
   } catch {
-    return ''
+    // Thousands of nested values overflow the stack.
+    return json
   }
 }
 

@@ -6,8 +6,13 @@ const PACKED_PART = 64_000
 /** Decompresses a stream if it starts with the gzip magic bytes. Standard input has no file extension to go by. */
 export async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const iterator = stream[Symbol.asyncIterator]()
-  const { value: firstChunk, done } = await iterator.next()
-  if (done) return
+  let firstChunk: Uint8Array = new Uint8Array()
+  // A pipe can split the magic bytes.
+  while (firstChunk.length < 2) {
+    const { value, done } = await iterator.next()
+    if (done) break
+    firstChunk = Buffer.concat([firstChunk, value])
+  }
   const replayStream = async function* () {
     try {
       yield firstChunk

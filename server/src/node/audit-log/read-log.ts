@@ -6,11 +6,10 @@ import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import type { LogCoverage } from '../../api/coverage.ts'
-import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import { describeSystemError } from '../files/read-file.ts'
 import type { EventCounts } from './count-events.ts'
-import { unzipped } from './gzip.ts'
+import { readLogParts } from './log-parts.ts'
 import { createLogTally } from './tally.ts'
 
 /** Bytes that a worker gets at once. */
@@ -40,7 +39,7 @@ export async function computeLogCoverage(
 async function* partsOf(files: ReadonlySet<string>, { open, fail, isCanceled }: LogReader): AsyncGenerator<Uint8Array> {
   for (const file of files) {
     try {
-      for await (const part of readCompleteLines(open(file))) {
+      for await (const part of readLogParts(open(file), PART)) {
         if (isCanceled?.()) return
         yield part
       }
@@ -63,8 +62,8 @@ async function countOnAllCores(
   const work = async (): Promise<void> => {
     const worker = new Worker(script, { workerData: new Set(names) })
     for await (const part of parts) {
-      // A buffer is only transferred if it owns its memory. Small buffers can share a pool, and are copied.
-      worker.postMessage(part, part.length === part.buffer.byteLength ? [part.buffer as ArrayBuffer] : [])
+      // Small buffers can share a pool, and are copied. The larger ones own their memory, which is transferred.
+      worker.postMessage(part, part.buffer.byteLength > Buffer.poolSize ? [part.buffer as ArrayBuffer] : [])
       const [counts] = await once(worker, 'message')
       add(counts)
     }
@@ -72,39 +71,3 @@ async function countOnAllCores(
   }
   await Promise.all(Array.from({ length: availableParallelism() }, work))
 }
-
-/**
- * Splits a stream, which may be gzipped, into large chunks of complete lines. Data before a read error is still
- * yielded.
- */
-export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let pendingChunks: Uint8Array[] = []
-  let size = 0
-  let failure: unknown
-  try {
-    for await (const chunk of unzipped(stream)) {
-      size += chunk.length
-      // 0 means that buffering continues, because there is too little data or no line break yet.
-      const end = findPartEnd(chunk, size)
-      if (end === 0) pendingChunks.push(chunk)
-      else {
-        yield Buffer.concat([...pendingChunks, chunk.subarray(0, end)])
-        pendingChunks = [chunk.subarray(end)]
-        size = chunk.length - end
-      }
-    }
-  } catch (error) {
-    failure = error
-  }
-  if (size > 0) yield Buffer.concat(pendingChunks)
-  if (failure) throw failure
-}
-
-/** Returns the offset in `chunk` at which the current part ends, or 0 if the part continues in the next chunk. */
-function findPartEnd(chunk: Uint8Array, bufferedBytes: number): number {
-  if (bufferedBytes < PART) return 0
-  if (bufferedBytes > INPUT_LIMITS.auditLog.lineBytes) return chunk.length
-  return chunk.lastIndexOf(LINE_FEED) + 1
-}
-
-const LINE_FEED = 10

@@ -14,6 +14,12 @@ import {
   readTextMapField,
 } from '../model/value.ts'
 
+/** The items of an EventList have no apiVersion and kind, so they are recognized by their fields. */
+export const isAuditEvent = (json: JsonObject): boolean =>
+  json.kind === undefined
+    ? typeof json.requestURI === 'string' && typeof json.verb === 'string' && isRequestMapping(json.user)
+    : json.kind === 'Event' && readTextField(json, 'apiVersion').startsWith('audit.k8s.io/')
+
 /** The request that an audit.k8s.io Event records. */
 export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
   const verb = readTextField(event, 'verb')

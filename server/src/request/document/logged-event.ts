@@ -17,13 +17,6 @@ import { requestToAnswerForEvent } from './forbidden-event.ts'
 /** What a log shows about a request or connection. */
 export type LoggedOutcome = 'worked' | 'refused'
 
-/** Returns the events of an audit Event or EventList, and none for other JSON. */
-export function listLoggedEvents(json: JsonObject): JsonObject[] {
-  if (!readTextField(json, 'apiVersion').startsWith('audit.k8s.io/')) return []
-  if (json.kind === 'EventList' && Array.isArray(json.items)) return json.items.filter(isRequestMapping)
-  return json.kind === 'Event' ? [json] : []
-}
-
 /** Returns undefined for an event that says nothing about authorization: stage RequestReceived, or status 401. */
 export function readEventOutcome(event: JsonObject): LoggedOutcome | undefined {
   if (isForbidden(event) || readStatusCode(event) === 403) return 'refused'

@@ -1,26 +1,16 @@
 import { groupBy } from '../../base/group-by.ts'
-import { isRequestMapping, type JsonObject } from '../model/value.ts'
+import { listLogRecords, parseJsonObject } from '../document/split-log.ts'
 import type { ParsedText, WrittenConnection } from '../model/written.ts'
 import { connectionOfFlow, type Flow, flowKey, isDeniedFlow } from './flow.ts'
 import { readJsonFlow } from './json.ts'
 import { readTextFlows } from './text.ts'
 
-/** The flows of Hubble in a text: lines, one JSON object, or one JSON object in each line. */
+/** The flows of Hubble in a text: lines, or JSON objects. */
 export function readHubbleFlows(text: string): Flow[] {
-  const whole = parseJsonLine(text)
-  const objects = whole ? [whole] : text.split('\n').map(parseJsonLine).filter(isRequestMapping)
+  const objects = listLogRecords(text).flatMap(({ type, start, end }) =>
+    type === 'object' ? [parseJsonObject(text.slice(start, end)) ?? {}] : [],
+  )
   return objects.length > 0 ? objects.flatMap(object => readJsonFlow(object) ?? []) : readTextFlows(text)
-}
-
-/** Parses a JSON object, skipping any prefix such as the file name that grep prints. */
-export function parseJsonLine(text: string): JsonObject | undefined {
-  if (!text.includes('"') || !text.trimEnd().endsWith('}')) return undefined
-  try {
-    const value: unknown = JSON.parse(text.slice(text.indexOf('{')))
-    return isRequestMapping(value) ? value : undefined
-  } catch {
-    return undefined
-  }
 }
 
 /**
