@@ -12,7 +12,7 @@ export interface Coverage {
   /** One entry for each request of each operation. */
   operations: RecordedRequest[]
   /**
-   * Variants of the operations with another user or namespace that get a different level, or that a different rule
+   * Variants of the operations with another user, namespace or name that get a different level, or that a different rule
    * drops.
    */
   exceptions: RecordedRequest[]
@@ -27,6 +27,8 @@ export interface Coverage {
   templatedRules?: number[]
   /** The file has further audit policies, which are not evaluated. */
   hasOtherPolicies?: true
+  /** The rules list too many users, namespaces and names to try them all, so `exceptions` can be incomplete. */
+  hasUnlistedExceptions?: true
   /** Always empty, because an audit policy is not applied to a cluster. */
   targets: string[]
   /** How the policy would handle the events of existing audit logs. Only set by the command line, with --log. */
@@ -62,7 +64,7 @@ export interface LogVolume {
  * unknown.
  */
 export interface LogCoverage extends LogVolume {
-  /** The number of lines that are not audit events, for example because they are damaged. */
+  /** The number of lines and JSON values that are not audit events, for example because they are damaged. */
   unread: number
   /** The log volume per matching rule, sorted by size. */
   rules: LogRule[]

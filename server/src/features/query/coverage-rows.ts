@@ -25,10 +25,10 @@ export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string
 
 /**
  * Returns a summary such as "Records 38 of 42 sensitive operations, and 2 more in part", or undefined if the result
- * depends on template values.
+ * depends on template values or is incomplete.
  */
 export function formatCoveragePhrase(coverage: Coverage): string | undefined {
-  if (coverage.templatedRules) return undefined
+  if (coverage.templatedRules || coverage.hasUnlistedExceptions) return undefined
   const { operations, exceptions } = coverage
   const requestsByOperation = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
   const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
@@ -53,11 +53,13 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
     })
   })
 
-/** Returns the caveats for a coverage report (several policies in the file, or template values), if any. */
+/** Returns the caveats for a coverage report (several policies in the file, a limit, or template values), if any. */
 export function formatCoverageLimits(coverage: Coverage): string | undefined {
   const template = coverage.templatedRules && formatTemplateValues(coverage.templatedRules)
   const notes = [
     coverage.hasOtherPolicies && 'The file contains several audit policies. The answers are about the first.',
+    coverage.hasUnlistedExceptions &&
+      'The rules list too many users, namespaces and names to try them all, so they may drop more than the table shows.',
     template &&
       `The policy is a template. The answers leave out what depends on ${template}. To be certain, render it first.`,
   ]

@@ -4,9 +4,14 @@ import {
   type Operation,
   type TypicalRequest,
 } from '../../analyzers/audit-policy/analysis/coverage/operations.ts'
-import { findDroppedInScopes } from '../../analyzers/audit-policy/analysis/coverage/recorded.ts'
+import { findDecidedOperations } from '../../analyzers/audit-policy/analysis/coverage/recorded.ts'
 import { isTemplatedAuditRule, readAcceptedAuditPolicy } from '../../analyzers/audit-policy/evaluate/accepted.ts'
-import { buildAuditOutcome, compileAuditRules } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
+import {
+  buildAuditOutcome,
+  canDropRequests,
+  compileAuditRules,
+  outcomeOfAuditRule,
+} from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditPolicy } from '../../analyzers/audit-policy/model/model.ts'
 import { validateAuditPolicyFile } from '../../analyzers/audit-policy/validate/validate-file.ts'
 import { toRecording } from '../../analyzers/shared/recordings.ts'
@@ -60,11 +65,13 @@ export function computeCoverage(
   if (!policy) return undefined
   const templatedRules = findTemplatedRules(object, version)
   const hasOtherPolicies = otherPolicies.length > 0
+  const rows = evaluateCoverage(policy, version, customOperations)
   return {
-    ...evaluateCoverage(policy, version, customOperations),
+    ...rows,
     dependsOn: [
       ...(templatedRules ? [formatTemplateValues(templatedRules)] : []),
       ...(hasOtherPolicies ? ['the further audit policies in the file'] : []),
+      ...(rows.hasUnlistedExceptions ? ['the users and namespaces that were not tried'] : []),
     ],
     ...(templatedRules && { templatedRules }),
     ...(hasOtherPolicies && { hasOtherPolicies }),
@@ -74,35 +81,45 @@ export function computeCoverage(
 
 /**
  * Evaluates an audit policy for the typical requests of each operation. Requests by other users or in other namespaces
- * are exceptions if they get another level.
+ * are exceptions if they get another level, or if another rule drops them.
  */
 function evaluateCoverage(
   policy: AuditPolicy,
   version: Minor,
   customOperations: CustomOperations,
-): Pick<Coverage, 'operations' | 'exceptions'> {
+): Pick<Coverage, 'operations' | 'exceptions' | 'hasUnlistedExceptions'> {
   const evaluate = compileAuditRules(policy, version)
-  const evaluateRow = (
+  const toRow = (
     { id, title, group }: Pick<Operation, 'id' | 'title' | 'group'>,
     { text, request }: Pick<TypicalRequest, 'text' | 'request'>,
+    ruleOutcome = evaluate(request),
   ): RecordedRequest => {
-    const outcome = buildAuditOutcome(evaluate(request), request)
+    const outcome = buildAuditOutcome(ruleOutcome, request)
     return { id, title, group, request: text, ...toRecording(outcome), contains: contentOf(outcome) }
   }
   const typicalRows = listAuditOperations().flatMap(operation =>
-    operation.requests.map(request => evaluateRow(operation, request)),
+    operation.requests.map(request => toRow(operation, request)),
   )
   const rowsWithOtherLevel = listAuditOperations()
-    .flatMap(operation => listOperationVariations(operation).map(request => evaluateRow(operation, request)))
+    .flatMap(operation => listOperationVariations(operation).map(request => toRow(operation, request)))
     .filter(({ id, level }) => !typicalRows.some(request => request.id === id && request.level === level))
-  const listedRuleKeys = new Set([...typicalRows, ...rowsWithOtherLevel].map(({ id, rule }) => `${id} ${rule}`))
-  const droppedRows = findDroppedInScopes(policy, version)
-    .flatMap(({ dropped }) => dropped.map(({ operation, request }) => evaluateRow(operation, request)))
-    .filter(({ id, rule }) => !listedRuleKeys.has(`${id} ${rule}`))
+  const keyOf = ({ id, rule, contains }: RecordedRequest) => `${id} ${rule} ${contains === 'nothing'}`
+  const listedKeys = new Set([...typicalRows, ...rowsWithOtherLevel].map(keyOf))
+  const droppingRules = policy.rules.filter(rule => canDropRequests(outcomeOfAuditRule(policy, rule)))
+  const { byRule, isComplete } = findDecidedOperations(policy, droppingRules, 'all', version)
+  const droppedRows = byRule
+    .flatMap(({ operations }) =>
+      operations.map(({ operation, request, outcome }) => toRow(operation, request, outcome)),
+    )
+    .filter(row => row.contains === 'nothing' && !listedKeys.has(keyOf(row)))
   const customRows = requestsOf(customOperations).map(({ title, text, request }) =>
-    evaluateRow({ id: title, title, group: CUSTOM_GROUP_TITLE }, { text, request: normalizeRequest(request) }),
+    toRow({ id: title, title, group: CUSTOM_GROUP_TITLE }, { text, request: normalizeRequest(request) }),
   )
-  return { operations: [...typicalRows, ...customRows], exceptions: [...rowsWithOtherLevel, ...droppedRows] }
+  return {
+    operations: [...typicalRows, ...customRows],
+    exceptions: [...rowsWithOtherLevel, ...droppedRows],
+    ...(!isComplete && { hasUnlistedExceptions: true }),
+  }
 }
 
 type CustomOperations = NonNullable<CoverageOptions['operations']>

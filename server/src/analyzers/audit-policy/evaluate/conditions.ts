@@ -38,7 +38,9 @@ export function auditRuleMatches(rule: AuditRule, request: RequestAttributes, ve
   )
 }
 
-export const senderMatches = (rule: AuditRule, request: RequestAttributes): boolean =>
+type Identity = Pick<RequestAttributes, 'user' | 'groups'>
+
+export const senderMatches = (rule: AuditRule, request: Identity): boolean =>
   usersHold(rule, request) && userGroupsHold(rule, request)
 
 /** Checks whether the rule is limited to resource requests. */
@@ -52,11 +54,11 @@ export function isUrlRule(rule: AuditRule): boolean {
   return rule.nonResourceURLs.length > 0 && !isResourceRule(rule)
 }
 
-function usersHold(rule: AuditRule, request: RequestAttributes): boolean {
+function usersHold(rule: AuditRule, request: Identity): boolean {
   return rule.users.length === 0 || (request.user !== undefined && rule.users.includes(request.user))
 }
 
-function userGroupsHold({ userGroups }: AuditRule, request: RequestAttributes): boolean {
+function userGroupsHold({ userGroups }: AuditRule, request: Identity): boolean {
   if (userGroups.length === 0) return true
   if (request.user === undefined) return false
   return hasCommonValue(userGroups, request.groups)

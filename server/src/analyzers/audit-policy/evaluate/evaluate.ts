@@ -57,6 +57,10 @@ export function buildAuditOutcome(outcome: RuleOutcome, request: RequestAttribut
   return { level, ruleIndex, omitStages: [...omitStages], omitManagedFields, events, dependsOn: [] }
 }
 
+/** Checks whether requests leave no event: the level is None, or both stages of an ordinary request are omitted. */
+export const canDropRequests = ({ level, omitStages }: Pick<RuleOutcome, 'level' | 'omitStages'>): boolean =>
+  level === 'None' || (omitStages.includes('RequestReceived') && omitStages.includes('ResponseComplete'))
+
 /** Whether the request body and the response body are logged. */
 interface Bodies {
   request: boolean

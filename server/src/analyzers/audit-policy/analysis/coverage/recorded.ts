@@ -4,11 +4,11 @@ import type { Minor } from '../../../../kubernetes/version.ts'
 import { normalizeRequest } from '../../../../request/model/normalize.ts'
 import { mainRequest, parseRequest } from '../../../../request/parse-request.ts'
 import { hasTemplatedConditions } from '../../evaluate/answer.ts'
-import { auditRuleMatches, CONDITIONS, senderMatches } from '../../evaluate/conditions.ts'
+import { CONDITIONS } from '../../evaluate/conditions.ts'
 import { compileAuditRules, outcomeOfAuditRule, type RuleOutcome } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../../model/model.ts'
-import { findNamedScopes, listScopeRequests } from './named-scopes.ts'
 import { listAuditOperations, listEquivalentRequests, type Operation, type TypicalRequest } from './operations.ts'
+import { createRequestSearch, type Interest } from './reaching-requests.ts'
 
 export interface RecordedOperation {
   operation: Operation
@@ -56,33 +56,28 @@ export function findBlindSpots(policy: AuditPolicy, version: Minor) {
   )
 }
 
-/** Finds, for each rule with level None, the operations that it drops for a user, group or namespace that it lists. */
-export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
-  return findNamedScopes(policy.rules).map(scope => {
-    const { rule } = scope
+/**
+ * Finds the operations that each of `rules` decides, for any user, namespace and name. `isComplete` is false if the
+ * search reached its limit.
+ */
+export function findDecidedOperations(
+  policy: AuditPolicy,
+  rules: readonly AuditRule[],
+  interest: Interest,
+  version: Minor,
+) {
+  const search = createRequestSearch(policy.rules, interest, version)
+  const byRule = rules.map(rule => {
     const outcome = outcomeOfAuditRule(policy, rule)
-    const matchingRequests = isCertain(policy, outcome)
-      ? listScopeRequests(scope).filter(({ request }) => auditRuleMatches(rule, request.request, version))
-      : []
-    // Most earlier rules are for other senders or namespaces, so they are not compared with each request.
-    const [sample] = matchingRequests
-    const namespaces = new Set(matchingRequests.map(({ request }) => request.request.namespace))
-    const earlierRules = policy.rules.filter(
-      earlierRule =>
-        sample !== undefined &&
-        earlierRule.index < rule.index &&
-        senderMatches(earlierRule, sample.request.request) &&
-        (earlierRule.namespaces.length === 0 || earlierRule.namespaces.some(name => namespaces.has(name))),
-    )
-    const droppedRequests = matchingRequests.filter(
-      ({ request }) => !earlierRules.some(precedingRule => auditRuleMatches(precedingRule, request.request, version)),
-    )
-    return {
-      ...scope,
-      dropped: droppedRequests.map((scopeRequest): RecordedOperation => ({ ...scopeRequest, outcome })),
-    }
+    const requests = isCertain(policy, outcome) ? search.find([rule], listEarlierRules(policy, rule)) : []
+    return { rule, operations: requests.map(request => ({ ...request, outcome })) }
   })
+  return { byRule, isComplete: search.isComplete() }
 }
+
+/** Returns the rules before `rule`, or all rules for the requests that none matches. */
+export const listEarlierRules = ({ rules }: AuditPolicy, rule: AuditRule | undefined): readonly AuditRule[] =>
+  rule ? rules.slice(0, rules.indexOf(rule)) : rules
 
 const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(hasTemplatedConditions))
 

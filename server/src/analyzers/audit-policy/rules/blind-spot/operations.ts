@@ -1,19 +1,20 @@
 import { groupBy } from '../../../../base/group-by.ts'
 import { uncapitalize } from '../../../../base/wording.ts'
+import { AUTHENTICATED } from '../../../../kubernetes/identities.ts'
 import { joinSubresource } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
-import { isAdministrator } from '../../analysis/coverage/named-scopes.ts'
 import { listAuditOperations, type SenderType } from '../../analysis/coverage/operations.ts'
 import {
   findBlindSpots,
-  findDroppedInScopes,
+  findDecidedOperations,
   findDroppedSystemChanges,
   type RecordedOperation,
 } from '../../analysis/coverage/recorded.ts'
+import { isAdministrator } from '../../analysis/coverage/senders.ts'
 import { missedVerbFixes } from '../../analysis/missed-verbs.ts'
 import type { AuditPolicy, AuditRule } from '../../model/model.ts'
 
@@ -59,17 +60,24 @@ type BlindSpots = ReadonlyMap<number, readonly RecordedOperation[]>
 function withScopedBlindSpots(typicalSpots: BlindSpots, policy: AuditPolicy, version: Minor) {
   const spots = new Map(typicalSpots)
   const mayBeIntended = new Set<number>()
-  for (const { rule, name, namespace, dropped } of findDroppedInScopes(policy, version)) {
-    const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
-    if (missing.length === 0 || rule.hasMisspelledKey) continue
+  const scopedRules = policy.rules.filter(rule => rule.level === 'None' && isScoped(rule) && !rule.hasMisspelledKey)
+  for (const { rule, operations: missing } of findDecidedOperations(policy, scopedRules, 'alarming', version).byRule) {
+    const [first] = missing
+    if (!first) continue
     const alreadyMissing = spots.get(rule.index)
     spots.set(rule.index, [...(alreadyMissing ?? []), ...missing])
     if (alreadyMissing) continue
-    const isPrivilegedScope = name ? isAdministrator(name) : namespace === 'kube-system'
+    const isForEveryone = first.senderName === undefined || first.senderName === AUTHENTICATED
+    const isPrivilegedScope = isForEveryone
+      ? rule.namespaces.includes('kube-system')
+      : isAdministrator(first.senderName)
     if (!isPrivilegedScope) mayBeIntended.add(rule.index)
   }
   return { spots, mayBeIntended }
 }
+
+const isScoped = ({ users, userGroups, namespaces }: AuditRule): boolean =>
+  users.length + userGroups.length + namespaces.length > 0
 
 /** Returns the message data: a summary of the missing operations, and an example, preferably a person's request. */
 function describeBlindSpot(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]) {
