@@ -6,7 +6,7 @@ import { isGoFile } from '../../base/file-names.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { lineAt, readLine } from '../../yaml/lines.ts'
 import { findTemplateParts, isVariableInScalar } from '../../yaml/template/find-parts.ts'
-import { hasScriptPlaceholder } from '../../yaml/template/script-placeholder.ts'
+import { hasScriptPlaceholder, SCRIPT_PLACEHOLDER } from '../../yaml/template/script-placeholder.ts'
 
 /**
  * A folder also has files of other tools, which are skipped. A file that the user names is meant to be valid, whatever it has.
@@ -32,7 +32,12 @@ const isManifest = (uri: string, { text, format }: YamlDocument): boolean =>
 function isFilledInLater(document: YamlDocument, errorOffset: number): boolean {
   const { text, template, lineStarts } = document
   if (template && !findTemplateParts(text).every(part => isVariableInScalar(text, part))) return true
-  // A placeholder at the end of a line can open the block below it.
   const line = lineAt(lineStarts, errorOffset)
-  return [Math.max(line - 1, 0), line].some(nearLine => hasScriptPlaceholder(readLine(document, nearLine)))
+  return (
+    hasScriptPlaceholder(readLine(document, line)) ||
+    ENDS_WITH_PLACEHOLDER.test(readLine(document, Math.max(line - 1, 0)))
+  )
 }
+
+/** A placeholder at the end of a line can open the block below it. */
+const ENDS_WITH_PLACEHOLDER = new RegExp(`(?<!\\$)${SCRIPT_PLACEHOLDER.source} ?$`)

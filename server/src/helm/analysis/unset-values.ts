@@ -1,9 +1,9 @@
 /**
  * Finds the unset values that each template reads. A template can only be affected by a `required` value or a missing
- * dependency if it reads one of their values. Values are compared by their last key, because functions such as `deepCopy` and
- * `dict` hide their paths.
+ * dependency if it reads one of their values.
  */
 
+import { groupBy } from '../../base/group-by.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { LoadedChart } from '../load/load.ts'
 import { readListValue } from '../load/metadata.ts'
@@ -20,7 +20,7 @@ import {
   runTemplate,
 } from '../render/plan.ts'
 import { findMisspelledKey } from '../template/misspelled-key.ts'
-import { followKeys } from './key-flow.ts'
+import { followReads, type ValueRead } from './read-flow.ts'
 
 /** What one template has read. A value is unset if it is missing, empty, zero or false. */
 export interface UnsetValues {
@@ -35,10 +35,10 @@ export interface UnsetValues {
 interface TemplateReads {
   /** The map in which each unset value was looked up. */
   unset: Map<string, Dict>
-  /** The keys of the unset values that have led to `required` or `fail`. */
-  required: Set<string>
-  /** The keys of the unset values that are used in another way than by printing them through `required`. */
-  used: Set<string>
+  /** The unset values that have led to `required` or `fail`. */
+  required: Set<ValueRead>
+  /** The unset values that are used in another way than by printing them through `required`. */
+  used: Set<ValueRead>
   /** True if it reads a missing dependency, calls `fail`, or prints a required value as more than a scalar. */
   hasUnknownOutput: boolean
 }
@@ -57,6 +57,7 @@ export function traceUnsetValues(chart: LoadedChart, release: Release): (templat
   if (inputs instanceof RenderError) return () => NOT_TRACED
   const { plan, definitions } = inputs
   const suppliesKey = createDependencyTest(plan)
+  const knownDicts = collectValueDicts(plan.values)
   // A subchart with several aliases runs each of its templates several times.
   const readsByText = new Map<string, TemplateReads>()
   for (const template of plan.templates) {
@@ -64,11 +65,26 @@ export function traceUnsetValues(chart: LoadedChart, release: Release): (templat
     readsByText.set(template.file.text(), reads)
     attemptWithBudget(budget, () => recordReads(template, definitions, suppliesKey, reads))
   }
-  const required = new Set([...readsByText.values()].flatMap(reads => [...reads.required]))
+  const required = groupBy(
+    [...readsByText.values()].flatMap(reads => [...reads.required]),
+    ({ key }) => key,
+  )
+  const isRequired = ({ dict, key }: ValueRead) =>
+    required.get(key)?.some(read => read.dict === dict || !knownDicts.has(read.dict) || !knownDicts.has(dict)) === true
   return template => {
     const reads = readsByText.get(template)
-    return reads && budget.steps >= 0 ? toUnsetValues(reads, required) : NOT_TRACED
+    return reads && budget.steps >= 0 ? toUnsetValues(reads, isRequired) : NOT_TRACED
   }
+}
+
+/**
+ * Collects the maps of the values. Any other map can be a copy of one, from a function such as `deepCopy`, so its entries are only
+ * compared by their keys. Each subchart has its own copy of `global`.
+ */
+function collectValueDicts(values: Dict): ReadonlySet<Dict> {
+  const dicts = new Set([values])
+  for (const dict of dicts) for (const [key, { value }] of dict) if (isDict(value) && key !== 'global') dicts.add(value)
+  return dicts
 }
 
 const createReads = (): TemplateReads => ({
@@ -80,10 +96,10 @@ const createReads = (): TemplateReads => ({
 
 const toUnsetValues = (
   { unset, used, hasUnknownOutput }: TemplateReads,
-  required: ReadonlySet<string>,
+  isRequired: (read: ValueRead) => boolean,
 ): UnsetValues => ({
   keys: new Set(unset.keys()),
-  readsUnknown: hasUnknownOutput || [...used].some(key => required.has(key)),
+  readsUnknown: hasUnknownOutput || [...used].some(isRequired),
   findMeantKey: key => findMeantKey(key, unset.get(key)),
 })
 
@@ -102,19 +118,21 @@ function createDependencyTest(plan: Plan): KeyTest {
 const PLACEHOLDER_AS_STRUCTURE = new RegExp(`^(?![ -]*[\\w./-]+: ).*${PLACEHOLDER}`, 'm')
 
 function recordReads(template: PlannedTemplate, definitions: Definitions, suppliesKey: KeyTest, reads: TemplateReads) {
-  const flow = followKeys(key => reads.used.add(key))
+  const flow = followReads(read => reads.used.add(read))
   function onRead(dict: Dict, key: string): void {
     reads.hasUnknownOutput ||= suppliesKey(dict, key)
     if (isTruthy(dict.get(key)?.value ?? null)) return
     reads.unset.set(key, dict)
-    flow.onUnsetRead(key)
+    flow.onUnsetRead({ dict, key })
   }
-  function onCall(name: string, [dict, key]: readonly Value[]): void {
+  function onCall(name: string, args: readonly Value[]): void {
+    const [dict, key] = args
+    flow.tracer.onCall?.(name, args)
     if (name === 'hasKey' && isDict(dict) && typeof key === 'string') onRead(dict, key)
     reads.hasUnknownOutput ||= name === 'fail'
   }
   function onStop(): void {
-    for (const key of flow.onStop()) reads.required.add(key)
+    for (const read of flow.onStop()) reads.required.add(read)
   }
   try {
     const { text } = runTemplate(template, definitions, { onRead, onStop, tracer: { ...flow.tracer, onCall } })

@@ -8,6 +8,7 @@ import { findLastIndexBefore } from '../../base/search.ts'
 import { findBareVariables, mayHaveBareVariables } from '../template/bare-variables.ts'
 import { findTemplateParts, OUTPUT } from '../template/find-parts.ts'
 import type { TemplatePart } from '../template/part.ts'
+import { findPlaceholderLines } from '../template/placeholder-lines.ts'
 import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
 import { readValidYaml } from './read-text.ts'
 
@@ -17,8 +18,10 @@ import { readValidYaml } from './read-text.ts'
  */
 export function findRealTemplateParts(text: string): TemplatePart[] {
   const parts = findTemplateParts(text)
-  const validYaml = parts.length > 0 || mayHaveBareVariables(text) ? readValidYaml(text) : undefined
-  if (!validYaml) return parts
+  const placeholderLines = findPlaceholderLines(text)
+  const needsParse = parts.length + placeholderLines.length > 0 || mayHaveBareVariables(text)
+  const validYaml = needsParse ? readValidYaml(text) : undefined
+  if (!validYaml) return withVariables(parts, placeholderLines)
   const { root, comments } = validYaml
   const scalarsAndComments = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
   const realParts = withVariables(
@@ -31,7 +34,7 @@ export function findRealTemplateParts(text: string): TemplatePart[] {
 
 /** Adds the variables that are not in a part yet, and keeps the order. */
 function withVariables(parts: readonly TemplatePart[], variables: readonly Span[]): TemplatePart[] {
-  const newVariables = variables.filter(({ start }) => endOfLast(parts, start) <= start)
+  const newVariables = variables.filter(({ start, end }) => endOfLast(parts, end - 1) <= start)
   return [...parts, ...newVariables.map(span => ({ ...span, ...OUTPUT }))].sort((a, b) => a.start - b.start)
 }
 
