@@ -372,4 +372,64 @@ export const FUNCTIONS: readonly Expression[] = [
   ],
   ['{{ semverCompare ">1" "latest" }}'],
   ['{{ semverCompare "new" "1.0.0" }}'],
+  ['{{ abbrev 5 "hello world" }} {{ abbrev 3 "hello" }} {{ abbrev 5 "hello" }}', 'he... hello hello'],
+  [
+    '{{ range list 0 4 5 10 12 99 }}{{ abbrevboth . 10 "abcdefghijklmno" }} {{ end }}{{ abbrevboth 1 6 "abcdefgh" }}',
+    'abcdefg... abcdefg... ...fghi... ...ijklmno ...ijklmno ...ijklmno abcdefgh',
+  ],
+  [
+    '{{ initials " first  try\\télan" }} {{ swapcase "This Is A.Test ß É" }} {{ hello }}',
+    'ftÃ tHIS iS a.tEST ß é Hello!',
+  ],
+  [
+    '{{ wrapWith 5 "|" "Hello World a b  abcdefghijkl" }} {{ wrapWith 0 "" "ab" }}',
+    'Hello|World|a b |abcde|fghij|kl a\nb',
+  ],
+  [
+    '{{ html "<a b=\\"c\\">&\'+" 1 2 }} {{ html nil }} {{ urlquery nil }}',
+    '&lt;a b=&#34;c&#34;&gt;&amp;&#39;+1 2 &lt;no value&gt; %3Cno+value%3E',
+  ],
+  ['{{ js "a=<\'\\"\\\\\\u2028\\t é\\u00ad`" }}', 'a\\u003D\\u003C\\\'\\"\\\\\\u2028\\u0009 é\\u00AD`'],
+  [
+    '{{ range list "" "f" "fo" "foo" "foob" "foobé" }}{{ b32enc . }}:{{ b32enc . | b32dec }} {{ end }}',
+    ': MY======:f MZXQ====:fo MZXW6===:foo MZXW6YQ=:foob MZXW6YWDVE======:foobé ',
+  ],
+  [
+    '{{ add1f 0.1 }} {{ add1f "2" }} {{ biggest 1 "7" 3.5 }} {{ toDecimal "0777" }} {{ toDecimal 644 }} {{ toDecimal "-10" }} {{ toDecimal "8" }}',
+    '1.1 3 7 511 420 -8 0',
+  ],
+  [
+    '{{ chunk 2 (list 1 2 3) }} {{ mustChunk 3 (until 3) }} {{ chunk 2 list }} {{ chunk 1 .Values.list | typeOf }}',
+    '[[1 2] [3]] [[0 1 2]] [] [][]interface {}',
+  ],
+  ['{{ chunk 0 (list 1) }}'],
+  ['{{ call "a" }}'],
+  ['{{ osExt "a/b.c" }} {{ osIsAbs "/a" }}', '.c true'],
+  ['{{ range list "95" (int64 3600) "-5" "0" 95 1.5 "a" }}{{ duration . }} {{ end }}', '1m35s 1h0m0s -5s 0s 0s 0s 0s '],
+  [
+    '{{ range list "2h10m5s" "2400h" "9000h" "1h" "-1.5m" "1s" "25h" "x1h" "5" (int64 3000000000) 5 }}{{ durationRound . }} {{ end }}',
+    '2h 3mo 1y 60m 1m 0s 1d 0s 0s 3s 0s ',
+  ],
+  [
+    '{{ $_ := list (date_in_zone "2006" now "UTC") (htmlDateInZone now "UTC") (must_date_modify "1h" now) (encryptAES "k" "a" | decryptAES "k") }}',
+    '',
+  ],
+  [
+    '{{ toToml .Values }}',
+    'big = 1e+07\nlist = ["a", "b"]\nname = "cart"\nport = 8080.0\nratio = 0.5\n\n[empty]\n\n[map]\n  a = 1.0\n  b = 2.0\n',
+  ],
+  [
+    '{{ mustToToml (dict "a" (list (dict "s" (dict "q" 1) "m" (list (dict "r" true)) "z" nil) dict) "k y" (list 1 (dict "a" (dict "b" "\\n") "c" list))) }}',
+    '"k y" = [1, {c = [], a = {b = "\\n"}}]\n\n[[a]]\n\n  [[a.m]]\n    r = true\n  [a.s]\n    q = 1\n\n[[a]]\n',
+  ],
+  [
+    '{{ toToml "a" }} {{ toToml (list 1 2) }} {{ toToml (list dict) }} {{ toToml (dict "a" (list nil)) }}',
+    '"a" [1, 2] toml: top-level values must be Go maps or structs toml: cannot encode array with nil element',
+  ],
+  ['{{ toToml nil }}'],
+  ['{{ mustToToml (dict "a" (list nil)) }}'],
+  [
+    '{{ with fromToml "a = 1\\nb = 1.0\\n[c.d]\\ne = [\'x\', true]\\n[[f]]\\ng = 2" }}{{ . }} {{ typeOf .a }} {{ typeOf .b }}{{ end }} {{ fromToml "a =" | keys }}',
+    'map[a:1 b:1 c:map[d:map[e:[x true]]] f:[map[g:2]]] int64 float64 [Error]',
+  ],
 ]

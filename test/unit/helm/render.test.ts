@@ -179,8 +179,8 @@ describe('dependencies outside of charts/', () => {
 describe('gaps', () => {
   const cases: [texts: Texts, gap: string][] = [
     [
-      { 'templates/a.yaml': 'a: {{ toToml . }}' },
-      'unsupported in shop/templates/a.yaml at "{{ toToml . }}": the function "toToml" is not supported',
+      { 'templates/a.yaml': 'a: {{ toCue . }}' },
+      'unsupported in shop/templates/a.yaml at "{{ toCue . }}": the function "toCue" is not supported',
     ],
     [
       { 'templates/a.yaml': '{{ if lt (randInt 1 9) 5 }}{{ end }}' },
@@ -210,7 +210,7 @@ describe('gaps', () => {
   for (const [texts, gap] of cases) {
     it(gap, () => {
       const rendering = open(
-        shop({ ...texts, 'templates/other.yaml': 'a: {{ if false }}{{ toToml . }}{{ end }}1' }),
+        shop({ ...texts, 'templates/other.yaml': 'a: {{ if false }}{{ toCue . }}{{ end }}1' }),
       ).render()
       assert.deepEqual([gapsOf(rendering), objectsOf(rendering)], [[gap], ['{"a":1}']])
     })

@@ -47,6 +47,12 @@ function slice(list: List, [start = 0n, end = BigInt(list.length)]: readonly big
     : list.slice(Number(start), Number(end))
 }
 
+function chunk(size: number, list: List): List {
+  if (size < 1) failRendering('the size of a chunk must be positive')
+  const chunks = Array.from({ length: Math.ceil(list.length / size) }, (_, i) => list.slice(i * size, (i + 1) * size))
+  return createList(chunks, '[][]interface {}')
+}
+
 /** mergo 1.0: without `overwrite`, only empty values are replaced. Maps of `source` are shared, not copied. */
 function merge(destination: Dict, source: Dict, overwrite: boolean): Dict {
   spendEntries(source)
@@ -110,6 +116,7 @@ export const COLLECTION_FUNCTIONS: Functions = {
   initial: defineFunction('l', list => (list.length > 0 ? list.slice(0, -1) : NIL_LIST)),
   reverse: defineFunction('l', list => list.toReversed()),
   slice: defineFunction('ln*', slice),
+  chunk: defineFunction('il', chunk),
   compact: defineFunction('l', list => list.filter(({ value }) => isTruthy(value))),
   uniq: defineFunction('l', list =>
     list.filter((item, i) => list.findIndex(({ value }) => isDeepEqual(value, item.value)) === i),

@@ -1,5 +1,5 @@
 /**
- * Template functions for YAML, JSON, base64 and checksums. This file also has the functions whose result differs each
+ * Template functions for YAML, JSON, base64, base32 and checksums. This file also has the functions whose result differs each
  * time a chart is installed, such as random strings.
  */
 
@@ -35,6 +35,34 @@ export function encodeBase64(text: string): string {
 /** For invalid input, Sprig returns the error message. */
 const decodeOrUnknown = (text: string): string =>
   decodeBase64(text) ?? unknown(Math.ceil(text.replace(/[\r\n]/g, '').length * 0.75))
+
+const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
+
+/** Regroups the bits of some numbers. The last group can be shorter. */
+function regroupBits(numbers: ArrayLike<number>, from: number, to: number): string[] {
+  spendSteps(numbers.length)
+  const bits = Array.from(numbers, number => number.toString(2).padStart(from, '0')).join('')
+  return Array.from({ length: Math.ceil(bits.length / to) }, (_, i) => bits.slice(i * to, (i + 1) * to))
+}
+
+function encodeBase32(text: string): string {
+  const length = 8 * Math.ceil(byteLength(text) / 5)
+  if (isUnreadable(text)) return unknown(length)
+  const digits = regroupBits(utf8ToBytes(text), 8, 5).map(bits => BASE32[Number.parseInt(bits.padEnd(5, '0'), 2)])
+  return digits.join('').padEnd(length, '=')
+}
+
+function decodeBase32(written: string): string {
+  const text = written.replace(/[\r\n]/g, '')
+  const digits = /^([A-Z2-7]*)(?:={6}|={3,4}|=)?$/.exec(text)?.[1]
+  if (digits === undefined || text.length % 8 !== 0) return PLACEHOLDER
+  const bytes = regroupBits(
+    Array.from(digits, digit => BASE32.indexOf(digit)),
+    5,
+    8,
+  ).filter(bits => bits.length === 8)
+  return new TextDecoder().decode(Uint8Array.from(bytes, bits => Number.parseInt(bits, 2)))
+}
 
 const checksum = (hash: (bytes: Uint8Array) => Uint8Array, length: number) =>
   defineFunction('s', text => (isUnreadable(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
@@ -116,6 +144,8 @@ export const ENCODING_FUNCTIONS: Functions = {
   }),
   b64enc: defineFunction('s', encodeBase64),
   b64dec: defineFunction('s', decodeOrUnknown),
+  b32enc: defineFunction('s', encodeBase32),
+  b32dec: defineFunction('s', decodeBase32),
   sha1sum: checksum(sha1, 40),
   sha256sum: checksum(sha256, 64),
   sha512sum: checksum(sha512, 128),
@@ -128,12 +158,12 @@ export const ENCODING_FUNCTIONS: Functions = {
   uuidv4: defineFunction('', () => unknown(36)),
   ...each('randAlphaNum randAlpha randNumeric randAscii', defineFunction('i', unknown)),
   ...each(
-    'now date dateInZone htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey bcrypt derivePassword encryptAES',
+    'now date dateInZone date_in_zone htmlDate htmlDateInZone toDate unixEpoch ago randBytes randInt genPrivateKey bcrypt derivePassword encryptAES decryptAES',
     defineFunction('a*', () => PLACEHOLDER),
   ),
   // Cilium's chart tests whether a text is a duration by adding it to the time.
   ...each(
-    'dateModify date_modify',
+    'dateModify date_modify must_date_modify',
     defineFunction('sa', duration =>
       /^[-+]?(?=.*[1-9])(?:[\d.]+(?:ns|us|µs|ms|s|m|h))+$/.test(duration) ? unknown(2) : PLACEHOLDER,
     ),

@@ -1,17 +1,29 @@
 /** The table of all functions that templates can call, and the methods of Helm's built-in objects. */
+
 import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../../kubernetes/helm-constraint.ts'
 import { failRendering, spendCharacters } from '../model/failure.ts'
 import { toSprigString } from '../model/format.ts'
 import { toYaml } from '../model/to-yaml.ts'
 import { createTraced } from '../model/trace.ts'
-import { createStringList, createStruct, type Dict, helmValueAt, int64, isBytes, spendEntries } from '../model/value.ts'
+import {
+  createStringList,
+  createStruct,
+  type Dict,
+  goTypeOf,
+  helmValueAt,
+  int64,
+  isBytes,
+  spendEntries,
+} from '../model/value.ts'
 import { COLLECTION_FUNCTIONS } from './collections.ts'
+import { DURATION_FUNCTIONS } from './durations.ts'
 import { ENCODING_FUNCTIONS, encodeBase64 } from './encodings.ts'
 import { NUMBER_FUNCTIONS } from './numbers.ts'
 import { matchesGlob } from './pattern.ts'
 import { PATTERN_FUNCTIONS } from './patterns.ts'
 import { defineFunction, type Functions, type TemplateFunction } from './signature.ts'
 import { baseName, STRING_FUNCTIONS } from './strings.ts'
+import { TOML_FUNCTIONS } from './toml.ts'
 import { URL_FUNCTIONS } from './urls.ts'
 
 const versionOf = (text: string) => parseSemanticVersion(text) ?? failRendering('the text is not a semantic version')
@@ -38,13 +50,17 @@ const ALL: Functions = {
   ...NUMBER_FUNCTIONS,
   ...ENCODING_FUNCTIONS,
   ...URL_FUNCTIONS,
+  ...TOML_FUNCTIONS,
+  ...DURATION_FUNCTIONS,
+  // Helm has no value that is a function.
+  call: defineFunction('aa*', value => failRendering(`call cannot run a value of type ${goTypeOf(value)}`)),
   semver: defineFunction('s', semver),
   semverCompare: defineFunction('ss', semverCompare),
 }
 
 /** These also have a form such as mustAppend. In a template, an error and a panic have the same effect. */
 const WITH_MUST =
-  'append push prepend first last rest initial reverse slice compact uniq without has merge mergeOverwrite deepCopy toYaml toJson toPrettyJson toRawJson toDate dateModify regexMatch regexFind regexFindAll regexSplit regexReplaceAll regexReplaceAllLiteral'
+  'append push prepend first last rest initial reverse slice chunk compact uniq without has merge mergeOverwrite deepCopy toYaml toJson toPrettyJson toRawJson toDate dateModify regexMatch regexFind regexFindAll regexSplit regexReplaceAll regexReplaceAllLiteral'
 
 export const FUNCTIONS: ReadonlyMap<string, TemplateFunction | undefined> = new Map([
   ...Object.entries(ALL),

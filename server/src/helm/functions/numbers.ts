@@ -1,5 +1,7 @@
 /** The template functions of Go, Sprig 3.3 and Helm for comparisons, default values and arithmetic. */
+
 import { failRendering, spendSteps } from '../model/failure.ts'
+import { formatGoValue } from '../model/format.ts'
 import {
   createList,
   goKindOf,
@@ -48,6 +50,11 @@ function sequence(args: readonly number[]): string {
   return args.length === 0 || args.length > 3
     ? ''
     : steps(start, end + direction, args.length === 3 ? (args[1] ?? 0) : direction).join(' ')
+}
+
+function parseOctal(text: string): bigint {
+  const [, sign, digits = '0'] = /^([-+]?)([0-7]{1,21})$/.exec(text) ?? []
+  return BigInt(`0o${digits}`) * (sign === '-' ? -1n : 1n)
 }
 
 const divisor = (value: bigint): bigint => (value === 0n ? failRendering('division by zero') : value)
@@ -102,6 +109,7 @@ export const NUMBER_FUNCTIONS: Functions = {
     if (/^[-+]?\d{1,18}$/.test(text)) return BigInt(text)
     return isUnknownValue(text) ? text : 0n
   }),
+  toDecimal: defineFunction('a', value => (isUnknownValue(value) ? value : int64(parseOctal(formatGoValue(value))))),
   add: defineFunction('n*', values => int64(values.reduce((a, b) => a + b, 0n))),
   add1: defineFunction('n', value => int64(value + 1n)),
   sub: defineFunction('nn', (a, b) => int64(a - b)),
@@ -109,7 +117,9 @@ export const NUMBER_FUNCTIONS: Functions = {
   div: defineFunction('nn', (a, b) => int64(a / divisor(b))),
   mod: defineFunction('nn', (a, b) => int64(a % divisor(b))),
   max: extreme(1n),
+  biggest: extreme(1n),
   min: extreme(-1n),
+  add1f: defineFunction('f', value => Number(`${toDecimal(value) + ONE}e-40`)),
   addf: decimal((a, b) => a + b),
   subf: decimal((a, b) => a - b),
   mulf: decimal((a, b) => (a * b) / ONE),

@@ -1,7 +1,7 @@
 /** The functions of Sprig 3.3 for strings. */
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../model/failure.ts'
-import { formatGoValue, printf, quoteTemplateString, toSprigString } from '../model/format.ts'
+import { formatGoValue, formatHex, printf, quoteTemplateString, toSprigString } from '../model/format.ts'
 import { createDict, createStringList, isList, type Value } from '../model/value.ts'
 import { defineFunction, type Functions, requireKnown } from './signature.ts'
 import { containsText, splitAtSeparator } from './text-search.ts'
@@ -74,22 +74,46 @@ function wordsOf(text: string): string[] {
   return text.split(/[_ -]|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
 }
 
-/** Implements Sprig's `wrap`. Lines only break at spaces, so a long word can exceed `width`. */
-function wrap(width: number, text: string): string {
+/** Breaks a text into lines at spaces. Without `breaksWords`, a long word can exceed `width`. */
+function wrap(width: number, text: string, breaksWords = false): string[] {
   const lines: string[] = []
   let lineStart = 0
-  while (text.length - lineStart > Math.max(width, 1)) {
+  while (text.length - lineStart > width) {
     if (text[lineStart] === ' ') {
       lineStart++
       continue
     }
-    const lastFittingSpace = text.lastIndexOf(' ', lineStart + width)
-    const end = lastFittingSpace >= lineStart ? lastFittingSpace : text.indexOf(' ', lineStart + width)
+    const lastFittingSpace = text.slice(lineStart, lineStart + width + 1).lastIndexOf(' ')
+    const endOfLongWord = () => (breaksWords ? lineStart + width : text.indexOf(' ', lineStart + width))
+    const end = lastFittingSpace >= 0 ? lineStart + lastFittingSpace : endOfLongWord()
     if (end < 0) break
     lines.push(text.slice(lineStart, end))
-    lineStart = end + 1
+    lineStart = text[end] === ' ' ? end + 1 : end
   }
-  return [...lines, text.slice(lineStart)].join('\n')
+  return [...lines, text.slice(lineStart)]
+}
+
+/** Shortens a text to `width` bytes with "...", so that the byte at `offset` stays visible. */
+function abbreviate(offset: number, width: number, text: string): string {
+  const length = byteLength(text)
+  if (length <= width) return text
+  const start = Math.min(offset, length - (width - 3))
+  if (start <= 4) return `${sliceBytes(text, 0, width - 3)}...`
+  return `...${abbreviate(0, width - 3, sliceBytes(text, start))}`
+}
+
+/** Sprig takes the first byte of each word for a character. */
+const initials = (text: string): string =>
+  (text.match(/\S+/g) ?? [])
+    .map(word =>
+      word[0] === PLACEHOLDER ? PLACEHOLDER : String.fromCharCode(new TextEncoder().encode(word.slice(0, 2))[0] ?? 0),
+    )
+    .join('')
+
+function swapCase(char: string): string {
+  const swapped = char === char.toLowerCase() ? char.toUpperCase() : char.toLowerCase()
+  // Go never replaces one character with several, as in "ß" to "SS".
+  return swapped.length === char.length ? swapped : char
 }
 
 function cleanPath(path: string): string {
@@ -119,11 +143,38 @@ const escapeQuery = (text: string): string =>
     return /[!'()*]/.test(char) ? `%${char.charCodeAt(0).toString(16).toUpperCase()}` : encodeURIComponent(char)
   })
 
+const HTML_ESCAPES: Readonly<Record<string, string>> = {
+  '"': '&#34;',
+  "'": '&#39;',
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+}
+
+const escapeHtml = (text: string): string =>
+  text.replace(/["'&<>]/g, char => HTML_ESCAPES[char] ?? char).replaceAll('\0', '\ufffd')
+
+const escapeJavaScript = (text: string): string =>
+  text.replace(/["'\\<>&=]|[^ -\x7f]/gu, char => {
+    if (`"'\\`.includes(char)) return `\\${char}`
+    const isPrintable = char > '~' && quoteTemplateString(char) === `"${char}"`
+    return isPrintable ? char : `\\u${formatHex(char.codePointAt(0) ?? 0, 4).toUpperCase()}`
+  })
+
+/** Go's functions for escaping print their arguments like `print`, apart from nil. */
+const escaping = (escapeText: (text: string) => string) =>
+  defineFunction('a*', values => escapeText(print(values.map(value => value ?? '<no value>'))))
+
+const extension = defineFunction('s', path => /\.[^./]*$/.exec(path)?.[0] ?? '')
+const isAbsolute = defineFunction('s', path => path.startsWith('/'))
+
 export const STRING_FUNCTIONS: Functions = {
   print: defineFunction('a*', print),
   println: defineFunction('a*', values => `${values.map(formatGoValue).join(' ')}\n`),
   printf: defineFunction('sa*', printf),
-  urlquery: defineFunction('a*', values => escapeQuery(print(values))),
+  urlquery: escaping(escapeQuery),
+  html: escaping(escapeHtml),
+  js: escaping(escapeJavaScript),
   toString: defineFunction('a', toSprigString),
   toStrings: defineFunction('a', value => createStringList(toStrings(value))),
   quote: defineFunction('a*', values => stringifyNonNull(values).map(quoteTemplateString).join(' ')),
@@ -163,7 +214,17 @@ export const STRING_FUNCTIONS: Functions = {
       .map(word => word.charAt(0).toUpperCase() + word.slice(1))
       .join(''),
   ),
-  wrap: defineFunction('is', (width, text) => wrap(Math.max(width, 1), text)),
+  wrap: defineFunction('is', (width, text) => wrap(Math.max(width, 1), text).join('\n')),
+  wrapWith: defineFunction('iss', (width, separator, text) =>
+    join(wrap(Math.max(width, 1), text, true), separator || '\n'),
+  ),
+  abbrev: defineFunction('is', (width, text) => (width < 4 ? text : abbreviate(0, width, text))),
+  abbrevboth: defineFunction('iis', (offset, width, text) =>
+    width < (offset > 0 ? 7 : 4) ? text : abbreviate(offset, width, text),
+  ),
+  initials: defineFunction('s', initials),
+  swapcase: defineFunction('s', text => split('', text).map(swapCase).join('')),
+  hello: defineFunction('', () => 'Hello!'),
   plural: defineFunction('ssi', (singular, many, count) => (count === 1 ? singular : many)),
   join: defineFunction('sa', (separator, list) => join(toStrings(list), separator)),
   sortAlpha: defineFunction('a', list =>
@@ -179,8 +240,10 @@ export const STRING_FUNCTIONS: Functions = {
   osDir: defineFunction('s', folderName),
   osClean: defineFunction('s', cleanPath),
   clean: defineFunction('s', cleanPath),
-  ext: defineFunction('s', path => /\.[^./]*$/.exec(path)?.[0] ?? ''),
-  isAbs: defineFunction('s', path => path.startsWith('/')),
+  osExt: extension,
+  osIsAbs: isAbsolute,
+  ext: extension,
+  isAbs: isAbsolute,
 }
 
 function folderName(path: string): string {

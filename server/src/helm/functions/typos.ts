@@ -1,4 +1,4 @@
-/** Tells a typo of one of Helm's functions from a function that only Whichrule lacks. */
+/** Tells a typo of one of Helm's functions from a function that a newer Helm may have. */
 
 import { editDistance } from '../../kubernetes/nearest.ts'
 import { FUNCTIONS } from './index.ts'
@@ -9,11 +9,7 @@ import { FUNCTIONS } from './index.ts'
  */
 const OF_TEMPLATES = 'and or include tpl required fail else range define template block break continue'
 
-/** The functions of Helm 4.2 that are not implemented. */
-const UNSUPPORTED =
-  'abbrev abbrevboth add1f b32dec b32enc biggest call chunk date_in_zone decryptAES duration durationRound fromToml hello html htmlDateInZone initials js mustChunk mustToToml must_date_modify osExt osIsAbs swapcase toDecimal toToml wrapWith'
-
-const NAMES: ReadonlySet<string> = new Set([...FUNCTIONS.keys(), ...OF_TEMPLATES.split(' '), ...UNSUPPORTED.split(' ')])
+const NAMES: ReadonlySet<string> = new Set([...FUNCTIONS.keys(), ...OF_TEMPLATES.split(' ')])
 
 /**
  * Returns the function that a name misspells: "quote" for "qoute". A newer Helm can have more functions, so only a name that
