@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, ResponseError } from 'vscode-languageserver'
+import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, ResponseError, SymbolKind } from 'vscode-languageserver'
 import { connect, PLAIN, startClient, URI, VSCODE } from '../support/lsp/client.ts'
 
 const rejectedWith = (code: number) => (error: unknown) => error instanceof ResponseError && error.code === code
@@ -34,6 +34,28 @@ test('A client that can do little is offered what it can use', async () => {
   assert.equal(server.capabilities.codeActionProvider, undefined)
   assert.equal(server.capabilities.completionProvider?.resolveProvider, false)
   assert.deepEqual(registered, [])
+})
+
+test('A feature that came after version 2 of the protocol is only offered to a client that declares it', async () => {
+  const listOffers = async (capabilities: typeof PLAIN) => {
+    const offers = (await startClient({ capabilities })).server.capabilities
+    const others = [offers.positionEncoding, offers.foldingRangeProvider, offers.inlayHintProvider, offers.workspace]
+    return [offers.renameProvider, ...others.map(Boolean)]
+  }
+  assert.deepEqual(await listOffers(VSCODE), [{ prepareProvider: true }, true, true, true, true])
+  assert.deepEqual(await listOffers(PLAIN), [true, false, false, false, false])
+})
+
+test('A client without a list of symbol kinds only gets those of version 2', async () => {
+  const client = await startClient({ capabilities: PLAIN })
+  await client.open('apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: None\n')
+  const symbols = await client.connection.sendRequest<{ kind: number }[]>('textDocument/documentSymbol', {
+    textDocument: { uri: URI },
+  })
+  assert.deepEqual(
+    symbols.map(({ kind }) => kind),
+    [SymbolKind.Class, SymbolKind.Field],
+  )
 })
 
 test('Requests before initialize are rejected, and notifications are ignored', async () => {

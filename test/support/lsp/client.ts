@@ -63,6 +63,7 @@ export const VSCODE: ClientCapabilities = {
   general: { positionEncodings: ['utf-16'] },
   workspace: {
     configuration: true,
+    workspaceFolders: true,
     didChangeConfiguration: { dynamicRegistration: true },
     didChangeWatchedFiles: { dynamicRegistration: true },
     workspaceEdit: { documentChanges: true, resourceOperations: ['create', 'rename', 'delete'] },
@@ -88,7 +89,9 @@ export const VSCODE: ClientCapabilities = {
         insertTextModeSupport: { valueSet: [1, 2] },
       },
     },
-    documentSymbol: { hierarchicalDocumentSymbolSupport: true },
+    documentSymbol: { hierarchicalDocumentSymbolSupport: true, symbolKind: { valueSet: [19, 20] } },
+    rename: { prepareSupport: true },
+    inlayHint: {},
     foldingRange: { lineFoldingOnly: true },
   },
 }

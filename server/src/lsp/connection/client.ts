@@ -4,6 +4,8 @@ import type { PositionEncoding } from './convert.ts'
 /** The client's capabilities that the server depends on. */
 export interface Client {
   encoding: PositionEncoding
+  /** The features that came after version 2 of the protocol. Every client has the earlier ones, such as hovers. */
+  has: { encodings: boolean; prepareRename: boolean; folding: boolean; inlayHints: boolean; workspaceFolders: boolean }
   /** It requests diagnostics. Otherwise the server sends them. */
   pullsDiagnostics: boolean
   /** It answers workspace/configuration. */
@@ -19,6 +21,8 @@ export interface Client {
   completion: CompletionFeatures
   markdownHover: boolean
   nestedSymbols: boolean
+  /** It accepts symbol kinds after Array, such as Object. */
+  newerSymbolKinds: boolean
   /** The most folding ranges that it accepts. */
   foldingLimit: number
 }
@@ -28,6 +32,7 @@ interface CodeActionFeatures {
   literals: boolean
   /** It requests the edits of an action when the user selects it. */
   resolvesEdits: boolean
+  marksPreferred: boolean
 }
 
 interface CompletionFeatures {
@@ -45,6 +50,13 @@ export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 
   const versionedEdits = workspace?.workspaceEdit?.documentChanges === true
   return {
     encoding: chooseEncoding(general?.positionEncodings),
+    has: {
+      encodings: general?.positionEncodings !== undefined,
+      prepareRename: textDocument?.rename?.prepareSupport === true,
+      folding: textDocument?.foldingRange !== undefined,
+      inlayHints: textDocument?.inlayHint !== undefined,
+      workspaceFolders: workspace?.workspaceFolders === true,
+    },
     pullsDiagnostics: textDocument?.diagnostic !== undefined,
     answersConfiguration: workspace?.configuration === true,
     registers: {
@@ -63,6 +75,7 @@ export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 
     completion: readCompletionFeatures(textDocument?.completion),
     markdownHover: textDocument?.hover?.contentFormat?.includes('markdown') === true,
     nestedSymbols: textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true,
+    newerSymbolKinds: textDocument?.documentSymbol?.symbolKind?.valueSet !== undefined,
     foldingLimit: textDocument?.foldingRange?.rangeLimit ?? Number.POSITIVE_INFINITY,
   }
 }
@@ -89,6 +102,7 @@ function readDiagnosticFeatures(textDocument: TextDocument | undefined): Client[
 const readCodeActionFeatures = (features: TextDocument['codeAction']): CodeActionFeatures => ({
   literals: features?.codeActionLiteralSupport !== undefined,
   resolvesEdits: features?.dataSupport === true && features.resolveSupport?.properties.includes('edit') === true,
+  marksPreferred: features?.isPreferredSupport === true,
 })
 
 function readCompletionFeatures(features: TextDocument['completion']): CompletionFeatures {

@@ -49,9 +49,16 @@ export function* handleDocumentSymbols({
   const fullOutline = yield* flatMapTask(stream.documents, streamDocument =>
     outlineCache.get(uri, streamDocument, options).map(symbol => moveSymbol(symbol, streamDocument.line)),
   )
-  const symbols = [...shortenTree(fullOutline, DISPLAY_LIMITS.entries, OUTLINE)]
+  const outline = [...shortenTree(fullOutline, DISPLAY_LIMITS.entries, OUTLINE)]
+  const symbols = session.client.newerSymbolKinds ? outline : outline.map(withOlderKind)
   return session.client.nestedSymbols ? symbols : symbols.flatMap(symbol => flattenSymbol(symbol, uri))
 }
+
+const withOlderKind = (symbol: DocumentSymbol): DocumentSymbol => ({
+  ...symbol,
+  kind: symbol.kind === KINDS.object ? SymbolKind.Class : SymbolKind.Field,
+  children: symbol.children?.map(withOlderKind),
+})
 
 function moveSymbol(symbol: DocumentSymbol, lines: number): DocumentSymbol {
   if (lines === 0) return symbol
