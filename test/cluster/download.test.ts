@@ -1,4 +1,5 @@
 /** `whichrule download` with the real Helm, kubectl and Git, and servers on the loopback interface. */
+
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -21,6 +22,7 @@ import {
   kustomization,
   releaseWithChartRef,
 } from '../support/remote-manifests.ts'
+import { createStandInSsh } from '../support/stand-in-ssh.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 import { digestOf, type Server, startServer } from './download/server.ts'
 
@@ -324,6 +326,29 @@ describe('text from a repository or a server starts no program, and reads no loc
       assert.match(await failureOf(kustomization({ resources: [`${url}?ref=main`] })), /transport '\w+' not allowed/)
     }
     assert.equal(trap.hasStarted(), false)
+  })
+
+  test("SSH is only used where Git's configuration rewrites to it, and only to fetch", async () => {
+    const [trap, ssh] = [installTrap(), createStandInSsh()]
+    const local = await commit({ ...kustomization({ resources: ['web.yaml'] }), 'web.yaml': grant('web') })
+    const rewritten = `${server.url}/team/web.git`
+    const config = `[url "ssh://git@127.0.0.1${local}"]\ninsteadOf = ${rewritten}\n`
+    vi.stubEnv('GIT_CONFIG_GLOBAL', join(folderWith({ config }), 'config'))
+    vi.stubEnv('GIT_SSH_COMMAND', ssh.program)
+    const refusals = {
+      [`ssh://127.0.0.1${local}?ref=main`]: /transport 'nonhttp' not allowed/,
+      'git@127.0.0.1:team/web?ref=main': /kubectl failed/,
+      [`${rewritten}?ref=--upload-pack=${trap.program}`]: /Only git-upload-pack may run/,
+      [`${rewritten}?ref=--upload-pack=git-upload-pack+'a'%3B${trap.program}`]: /Only git-upload-pack may run/,
+    }
+    for (const [nested, refusal] of Object.entries(refusals)) {
+      const url = await serveGit(kustomization({ resources: [nested] }))
+      assert.match(await failureOf(kustomization({ resources: [`${url}?ref=main`] })), refusal)
+    }
+    assert.deepEqual([trap.hasStarted(), ssh.hasRun()], [false, false])
+    const repository = folderWith(kustomization({ resources: [`${rewritten}?ref=main`] }))
+    await download(repository)
+    await assertAllowed(repository)
   })
 
   test('an index that names a plugin', async () => {

@@ -1,4 +1,5 @@
 /** Downloads of Git repositories, with the real Git and a server on the loopback interface. */
+
 import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -15,6 +16,7 @@ import { summarizeFailureReason } from '../../../server/src/node/download/failur
 import { selectFilesForBuilds } from '../../../server/src/node/download/repository-files.ts'
 import { type Files, folderWith, runIn } from '../../support/cli/in-process.ts'
 import { documents, grant } from '../../support/remote-manifests.ts'
+import { createStandInSsh } from '../../support/stand-in-ssh.ts'
 
 const AUTHOR = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com']
 
@@ -285,3 +287,17 @@ test('a silent server ends by a timeout, or when the user cancels', async () => 
   const { texts, reason } = await download(cancelingUrl, 'v1', { signal: controller.signal })
   assert.deepEqual([texts, reason], [undefined, ''])
 })
+
+test.each(['GIT_SSH_COMMAND', 'GIT_SSH', 'core.sshCommand'])(
+  "Git's configuration can rewrite an address to SSH, with %s",
+  async setting => {
+    const { folder } = createRepository({ 'web.yaml': grant('web') })
+    const ssh = createStandInSsh()
+    const url = `${await listen((_, response) => response.writeHead(404).end())}/app.git`
+    const core = setting === 'core.sshCommand' ? `[core]\nsshCommand = ${ssh.program} -o BatchMode=yes\n` : ''
+    for (const name of ['GIT_SSH_COMMAND', 'GIT_SSH']) vi.stubEnv(name, name === setting ? ssh.program : undefined)
+    useGitConfiguration(`${core}[url "ssh://git@127.0.0.1:2222${folder}"]\ninsteadOf = ${url}\n`)
+    const { texts, reason } = await download(url, 'v1')
+    assert.deepEqual([texts, ssh.hasRun()], [{ 'web.yaml': grant('web') }, true], reason)
+  },
+)

@@ -34,8 +34,10 @@ const COMMON_CAUSES: readonly Cause[] = [
     words: /x509: |certificate problem|certificate verification failed/i,
     summary: "The server's certificate is not trusted.",
   },
+  { words: /host key verification failed/i, summary: "SSH does not trust the server's key. Connect once with ssh." },
   {
-    words: /unauthorized|forbidden|authentication failed|could not read Username|(?:error:|status code) 40[13]\b/i,
+    words:
+      /unauthorized|forbidden|authentication failed|could not read Username|permission denied \(|(?:error:|status code) 40[13]\b/i,
     summary: 'The server requires a login, or denies access.',
   },
   { words: / not found\b/i, summary: 'The server does not have this name or version.' },

@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import type { RemoteRepository } from '../../api/download.ts'
 import { type Isolation, RenderError, runToolIsolated } from '../targets/run-tool.ts'
-import { GIT_ENVIRONMENT } from './git-environment.ts'
+import { createGitEnvironment } from './git-environment.ts'
 import { parseTreeListing, selectFilesForBuilds, selectLinks, type TreeFile } from './repository-files.ts'
 import { resolveLinks } from './repository-links.ts'
 import { isCommit } from './source.ts'
@@ -40,7 +40,7 @@ const SETTINGS = [
 
 /** Returns a function that runs Git on a temporary repository. */
 function createGit(isolation: Isolation): Git {
-  const env = { ...GIT_ENVIRONMENT, GIT_DIR: join(isolation.cwd, 'repository.git'), GIT_DEFAULT_HASH: 'sha1' }
+  const env = { ...createGitEnvironment(), GIT_DIR: join(isolation.cwd, 'repository.git'), GIT_DEFAULT_HASH: 'sha1' }
   const options = SETTINGS.flatMap(setting => ['-c', setting])
   return (args, input) => runToolIsolated('git', [...options, ...args], { ...isolation, env, input })
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { RemoteResources } from '../../api/download.ts'
 import { type Isolation, runToolIsolated } from '../targets/run-tool.ts'
 import { RESOURCES_FILE } from './cache.ts'
-import { GIT_ENVIRONMENT } from './git-environment.ts'
+import { createGitEnvironment } from './git-environment.ts'
 import type { EntryFiles } from './store.ts'
 import { toSafeUrl } from './validate.ts'
 
@@ -13,6 +13,6 @@ export async function downloadResources({ url }: RemoteResources, isolation: Iso
   const folder = join(isolation.cwd, 'kustomization')
   mkdirSync(folder)
   writeFileSync(join(folder, 'kustomization.yaml'), kustomization)
-  const built = await runToolIsolated('kubectl', ['kustomize', folder], { ...isolation, env: GIT_ENVIRONMENT })
+  const built = await runToolIsolated('kubectl', ['kustomize', folder], { ...isolation, env: createGitEnvironment() })
   return new Map([[RESOURCES_FILE, built]])
 }
