@@ -8,7 +8,7 @@ import { HOSTILE, range, reportOn } from './report.ts'
 test('a GitHub annotation has the place and the rule', () => {
   const report = reportOn('a', [{ range: range(1, 11, 15), versions: '1.33' }])
   const command = '::error file=policy.yaml,line=2,endLine=2,col=12,endColumn=16,title=apiserver/required::'
-  assert.equal(formatGithubReport(report), `${command}Rule 1 has no level. (in Kubernetes 1.33)\n`)
+  assert.equal(formatGithubReport(report), `${command}policy.yaml:2: Rule 1 has no level. (in Kubernetes 1.33)\n`)
 })
 
 test('a GitHub annotation over several lines names no end column', () => {

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { gzipSync } from 'node:zlib'
 import { Ajv } from 'ajv'
 import { test } from 'vitest'
 import { formatSarifReport } from '../../../server/src/cli/formats/sarif.ts'
@@ -88,4 +90,26 @@ test('SARIF fingerprints stay the same when lines come above, and differ between
   const before = prints('a\nb\na\n', [0, 1, 2])
   assert.deepEqual(prints('# new\na\n  b\na\n', [1, 2, 3]), before)
   assert.equal(new Set(before).size, 3)
+})
+
+test("descriptions and locations keep GitHub's limits", () => {
+  const related = Array.from({ length: 1_500 }, () => ({ uri: 'policy.yaml', range: range(0, 0, 1), message: 'a' }))
+  const { tool, results } = validated(reportOn('a', [{ related }]))
+  for (const { shortDescription, fullDescription } of tool.driver.rules)
+    for (const { text } of [shortDescription, fullDescription]) assert.ok(text.length > 0 && text.length <= 1_024, text)
+  assert.equal(results[0].locations.length + results[0].relatedLocations.length, 1_000)
+})
+
+test('of more results than GitHub accepts, the least severe are left out and counted', () => {
+  const warnings = Array.from({ length: 25_001 }, () => ({ severity: 'warning' as const }))
+  const [{ results, invocations }] = JSON.parse(formatSarifReport(reportOn('a', [...warnings, {}]))).runs
+  assert.deepEqual([results.length, results.at(-1).level], [25_000, 'error'])
+  assert.match(invocations[0].toolExecutionNotifications[0].message.text, /leaves out 2 problems/)
+})
+
+test('a SARIF log is at most 10 MB when compressed', () => {
+  const problems = Array.from({ length: 100 }, () => ({ message: randomBytes(110_000).toString('base64') }))
+  const text = formatSarifReport(reportOn('a', problems))
+  assert.ok(gzipSync(text).length <= 10_000_000)
+  assert.match(text, /leaves out 50 problems/)
 })

@@ -17,7 +17,8 @@ test('The packages and the changelog have the same version', () => {
 })
 
 test('The action and the pre-commit hook run this version', () => {
-  for (const path of ['action.yml', '.pre-commit-hooks.yaml']) assert(read(path).includes(`whichrule@${version}`), path)
+  for (const path of ['action.yml', '.pre-commit-hooks.yaml', 'docs/ci.md'])
+    assert(read(path).includes(`whichrule@${version}`), path)
 })
 
 test('The examples in the pages name this version', () => {

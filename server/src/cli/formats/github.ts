@@ -35,7 +35,9 @@ function workflowCommand({ uri, range, rule, severity, message, versions }: Anno
   const properties = [...(object ? [] : place), ['title', rule]]
   const list = properties.map(([name, value]) => `${name}=${escapeProperty(String(value))}`).join(',')
   const where = versions === undefined ? '' : ` (in Kubernetes ${versions})`
-  return `::${COMMAND[severity]} ${list}::${escapeData((object ? `${object}: ` : '') + message + where)}`
+  // GitHub only keeps ten annotations of each severity in a step, and its log shows nothing but the message.
+  const text = `${object || `${uri}:${start.line + 1}`}: ${message}${where}`
+  return `::${COMMAND[severity]} ${list}::${escapeData(text)}`
 }
 
 /** Escapes like actions/toolkit's command.ts. */
