@@ -12,7 +12,7 @@ function roomWithChart() {
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   mkdirSync(join(cwd, 'chart'))
   writeFileSync(join(cwd, 'chart/Chart.yaml'), '')
-  return createInputBudget({ tree: DISK, cwd })
+  return createInputBudget({ tree: DISK, cwd }).charge
 }
 
 const podOfLength = (length: number): string => 'apiVersion: v1\nkind: Pod\n'.padEnd(length, '#')

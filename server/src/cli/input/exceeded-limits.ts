@@ -1,3 +1,4 @@
+import type { Problem } from '../../api/problem.ts'
 import { runSync } from '../../base/task.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { exceedsLimit, mayAddObjects } from '../../cluster/gap.ts'
@@ -27,4 +28,12 @@ export function failAtExceededLimits(
   if (first === undefined) return
   const more = others.length > 0 ? ` Limits also affect ${formatQuantity(others.length, 'more source')}.` : ''
   terminal.fail(`${first}${more} To go on without it, list its folder under "ignore" in ${CONFIG_FILE}.`)
+}
+
+const RULES_FOR_LIMITS: ReadonlySet<string> = new Set(['yaml/too-large', 'yaml/too-many-problems'])
+
+/** Makes the command exit with 2 if an object was too large for a full check. */
+export function failAtPartlyCheckedObjects(problems: readonly Problem[], terminal: Terminal): void {
+  const problem = problems.find(({ rule }) => RULES_FOR_LIMITS.has(rule))
+  if (problem) terminal.fail(`${problem.uri}:${problem.range.start.line + 1}: ${problem.message}`)
 }

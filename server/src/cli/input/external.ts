@@ -13,6 +13,7 @@ import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { CommandError } from '../arguments/command.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import { listKustomizationFiles } from './build-files.ts'
+import { findSourcesOverMemory } from './memory.ts'
 import { formatTargetOption, type NamedTarget } from './target.ts'
 import { loadChartOrThrow } from './target-files.ts'
 import type { TextFile } from './text-file.ts'
@@ -33,6 +34,8 @@ export async function readExternalTarget(
   if (target.context === undefined) requireInside(target, reader, terminal.cwd)
   try {
     const output = await runUninterrupted(() => run(target, options, reader, terminal, question))
+    const reason = findSourcesOverMemory([output]).get(output)
+    if (reason !== undefined) throw new RenderError(`${reason}.`)
     return { ...output, path: undefined, byteOrderMark: false, writable: false }
   } catch (error) {
     if (error instanceof RenderError)
@@ -62,7 +65,7 @@ async function run(
   target: Target,
   options: CheckOptions,
   reader: ChartReader,
-  { cwd, fail }: Terminal,
+  { cwd, err, fail }: Terminal,
   question: ClusterQuestion,
 ) {
   const { name, kustomize, helm, context = '', values = [], set = [] } = target
@@ -84,6 +87,7 @@ async function run(
   const {
     text,
     unread: readErrors,
+    omissions,
     cluster,
   } = await readCluster(context, {
     ...question,
@@ -91,6 +95,7 @@ async function run(
   })
   for (const problem of readErrors)
     fail(`--context ${context}: some objects could not be read, so questions that need them have no answer.`, problem)
+  for (const omission of omissions) err(`whichrule: --context ${context}: ${omission}.`)
   const uri = `cluster ${context}`
   return { uri, text, cluster, outputOf: { name: name ?? uri, assumptions: [] } }
 }

@@ -100,14 +100,14 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
 }
 
 /** Formats the warning for a source that could not be read, with the option or command that would make it readable. */
-function describe(gap: Gap, { source, path, gaps }: Target, { snapshot, group }: OpenGroup): string {
+function describe(gap: Gap, { source, path, files }: Target, { snapshot, group }: OpenGroup): string {
   const name = snapshot.nameOf(path)
   const folder = quoteForShell(name)
   const warning = `${name} is incomplete without ${gap.reason}.`
   if (gap.cause.type === 'missing') return `${name} is incomplete without ${gap.reason}, which is not in these files.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
     // Building the dependencies again does not help if their archive was skipped.
-    if (gaps.some(({ cause }) => cause.type === 'unread')) return warning
+    if ([...files].some(file => file.endsWith('.tgz') && snapshot.project().fileAt(file)?.unreadReason)) return warning
     const isChartOnlyInput =
       !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
     const option = `--helm ${folder} if it is next to this chart`

@@ -66,6 +66,8 @@ export interface ClusterObjects extends Pick<SourceFile, 'cluster'> {
   text: string
   /** Why some objects are missing. */
   unread: string[]
+  /** What was left out of the objects to save memory. */
+  omissions?: string[]
 }
 
 /** An environment without files: everything comes from the client. */

@@ -78,7 +78,7 @@ async function readCluster(
   const file = {
     ...editedFile(uri, parseStream(objects.text)),
     cluster: objects.cluster,
-    outputOf: { name: `cluster ${context}`, assumptions: [] },
+    outputOf: { name: `cluster ${context}`, assumptions: objects.omissions ?? [] },
   }
   return { ...objects, uri, snapshot: createSnapshot([file]) }
 }

@@ -46,7 +46,7 @@ export const definitionsFromDiscovery = (served: readonly ServedResource[]): Sto
     }))
 
 /** Large fields that no answer needs, and that are dropped. */
-const UNUSED: ReadonlySet<string> = new Set(['containerStatuses', 'kubectl.kubernetes.io/last-applied-configuration'])
+const UNUSED: ReadonlySet<string> = new Set(['kubectl.kubernetes.io/last-applied-configuration'])
 
 /** One List as JSON, and the line on which each object starts. */
 export function printObjectsAsList(objects: readonly StoredObject[]): {

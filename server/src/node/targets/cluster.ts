@@ -1,6 +1,9 @@
 /** Reads a running cluster with kubectl. It only lists objects, and never Secrets or ConfigMaps. */
 
+import type { Readable } from 'node:stream'
+import { JSONParser } from '@streamparser/json'
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
 import type { LiveClusterInfo } from '../../workspace/files/source-file.ts'
@@ -12,7 +15,8 @@ import {
   type ServedResource,
   type StoredObject,
 } from './cluster-text.ts'
-import { RenderError, runTool } from './run-tool.ts'
+import { RenderError, runTool, streamTool } from './run-tool.ts'
+import { createObjectTrimmer, describeOmittedDetails } from './stored-pods.ts'
 
 /** Pairs of analyzers and the resources that they need. */
 const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
@@ -60,6 +64,8 @@ export interface ClusterObjects {
   cluster: LiveClusterInfo
   /** Why some analyzers have no answers. */
   unread: string[]
+  /** What was left out of the objects to save memory. */
+  omissions: string[]
 }
 
 type Kubectl = (...args: string[]) => Promise<string>
@@ -97,7 +103,9 @@ export async function readCluster(
   const fallbackNamespaces = [
     ...new Set([...(question.namespaces ?? []), contextNamespace || 'default'].flatMap(namespace => namespace || [])),
   ]
-  const lists = await readLists(neededResources, fallbackNamespaces, kubectl)
+  const lists = await readLists(neededResources, fallbackNamespaces, (...args) =>
+    getObjects([...args, `--context=${context}`], signal),
+  )
   // No answer can do without the namespaced resources of Kubernetes itself.
   const forbiddenResources = lists.flatMap(({ objects, resource }) =>
     !objects && isEssential(resource) ? resource : [],
@@ -114,14 +122,13 @@ export async function readCluster(
     neededResources.every(({ analyzers }) => analyzers.every(analyzer => blockedAnalyzers.includes(analyzer)))
   )
     throw new RenderError('the objects for this question cannot be read.', failureMessages[0])
-  const { text, places } = printObjectsAsList([
-    ...lists.flatMap(({ objects = [] }) => objects),
-    ...definitionsFromDiscovery(servedResources),
-  ])
+  const objects = lists.flatMap(list => list.objects ?? [])
+  const { text, places } = printObjectsAsList([...objects, ...definitionsFromDiscovery(servedResources)])
   const gaps = gapsOf(lists, context)
   return {
     text,
     unread: failureMessages,
+    omissions: describeOmittedDetails(objects),
     cluster: { context, namespace: contextNamespace || undefined, version, lacks: blockedAnalyzers, places, gaps },
   }
 }
@@ -154,12 +161,46 @@ async function readVersion(kubectl: Kubectl): Promise<string> {
   return formatMinor(Math.max(minor, OLDEST))
 }
 
+const NOT_JSON = 'kubectl did not print JSON.'
+
 function parseOutput<T>(output: string): T {
   try {
     return JSON.parse(output) ?? {}
   } catch {
-    throw new RenderError('kubectl did not print JSON.')
+    throw new RenderError(NOT_JSON)
   }
+}
+
+/**
+ * Runs "kubectl get", and returns undefined if that is forbidden. The objects are trimmed while they arrive, because the output
+ * for a large cluster does not fit into memory.
+ */
+async function getObjects(
+  args: readonly string[],
+  signal: AbortSignal | undefined,
+): Promise<StoredObject[] | undefined> {
+  const objects: StoredObject[] = []
+  const trim = createObjectTrimmer()
+  // A path such as namespaces/shop prints one object instead of a List.
+  const parser = new JSONParser({ paths: [args[0]?.includes('/') ? '$' : '$.items.*'], keepStack: false })
+  parser.onValue = ({ value }) => void objects.push(trim(value))
+  async function read(stdout: Readable): Promise<void> {
+    for await (const chunk of stdout) parser.write(chunk)
+  }
+  parser.onError = () => {
+    throw new RenderError(NOT_JSON)
+  }
+  try {
+    await streamTool('kubectl', ['get', ...args, '--output=json'], read, {
+      seconds: INPUT_LIMITS.toolSeconds.list,
+      signal,
+    })
+  } catch (error) {
+    if (error instanceof RenderError && error.details.includes('(Forbidden)')) return undefined
+    throw error
+  }
+  if (!parser.isEnded) throw new RenderError(NOT_JSON)
+  return objects
 }
 
 interface List {
@@ -177,26 +218,18 @@ interface List {
 async function readLists(
   resources: readonly ServedResource[],
   namespaces: readonly string[],
-  kubectl: Kubectl,
+  getUnlessForbidden: (...args: string[]) => Promise<StoredObject[] | undefined>,
 ): Promise<List[]> {
-  const getUnlessForbidden = (...args: string[]) =>
-    kubectl('get', ...args, '--output=json').then(
-      output => parseOutput<StoredObject & { items?: StoredObject[] }>(output),
-      (error: unknown) => {
-        if (error instanceof RenderError && error.details.includes('(Forbidden)')) return undefined
-        throw error
-      },
-    )
   const combinedList = await getUnlessForbidden(resources.map(({ name }) => name).join(), '--all-namespaces')
   if (combinedList)
     return resources.map(resource => ({
       resource,
-      objects: combinedList.items?.filter(object => isOf(resource, object)) ?? [],
+      objects: combinedList.filter(object => isOf(resource, object)),
     }))
   const clusterWideLists: List[] = await Promise.all(
     resources.map(async resource => ({
       resource,
-      objects: (await getUnlessForbidden(resource.name, '--all-namespaces'))?.items,
+      objects: await getUnlessForbidden(resource.name, '--all-namespaces'),
     })),
   )
   const retryInNamespace = async (namespace: string, list: List): Promise<List> => {
@@ -205,7 +238,7 @@ async function readLists(
     const args = resource.namespaced ? [resource.name, `--namespace=${namespace}`] : [`namespaces/${namespace}`]
     const namespaceResult =
       !objects && (resource.namespaced || resource.name === 'namespaces') && (await getUnlessForbidden(...args))
-    return namespaceResult ? { resource, objects: namespaceResult.items ?? [namespaceResult], namespace } : list
+    return namespaceResult ? { resource, objects: namespaceResult, namespace } : list
   }
   for (const namespace of namespaces) {
     const lists = await Promise.all(clusterWideLists.map(list => retryInNamespace(namespace, list)))

@@ -1,10 +1,10 @@
-import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { delimiter, join } from 'node:path'
-import { promisify } from 'node:util'
+import type { Readable } from 'node:stream'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findProgram, programFolders } from '../files/program.ts'
-import { describeSystemError, readStream } from '../files/read-file.ts'
+import { describeSystemError, readStream, TooLargeError } from '../files/read-file.ts'
 
 const INSTALL = {
   kubectl: 'https://kubernetes.io/docs/tasks/tools/',
@@ -36,28 +36,51 @@ function locateTool(program: Tool): { file: string; PATH: string } {
   return { file, PATH: folders.join(delimiter) }
 }
 
-const SECONDS = 60
-
 /** kubectl logs each attempt before its message. */
 const LOG = /^[EIW]\d{4} .*\n/gm
 
 /** Runs a program without a shell or standard input, and returns its standard output. */
 export async function runTool(program: Tool, args: readonly string[], signal?: AbortSignal): Promise<string> {
-  const { file, PATH } = locateTool(program)
-  const running = promisify(execFile)(file, args, {
-    env: { ...process.env, PATH },
-    timeout: SECONDS * 1000,
-    killSignal: 'SIGKILL',
-    maxBuffer: INPUT_LIMITS.namedFileBytes,
-    signal,
-  })
-  running.child.stdin?.end()
+  let output = ''
+  async function collect(stdout: Readable): Promise<void> {
+    output = String(await readStream(stdout, INPUT_LIMITS.namedFileBytes))
+  }
   try {
-    return (await running).stdout
+    await streamTool(program, args, collect, { seconds: INPUT_LIMITS.toolSeconds.other, signal })
+    return output
   } catch (error) {
-    const { killed, stderr = '', stdout } = error as { killed?: boolean; stderr?: string; stdout?: string }
-    if (killed) throw new RenderError(`${program} did not finish within ${SECONDS} seconds.`, stderr)
-    throw new RenderError(`${program} failed.`, stderr.replace(LOG, '').trim() || describeSystemError(error), stdout)
+    throw error instanceof RenderError && output !== '' ? new RenderError(error.message, error.details, output) : error
+  }
+}
+
+/** Like `runTool`, for output that may not fit into a string. If `read` rejects, the program is stopped. */
+export async function streamTool(
+  program: Tool,
+  args: readonly string[],
+  read: (stdout: Readable) => Promise<void>,
+  { seconds, signal }: { seconds: number; signal: AbortSignal | undefined },
+): Promise<void> {
+  const { file, PATH } = locateTool(program)
+  const child = spawn(file, args, { env: { ...process.env, PATH }, signal, killSignal: 'SIGKILL', windowsHide: true })
+  child.stdin.end()
+  const timeout = new RenderError(`${program} did not finish within ${seconds} seconds.`)
+  const timer = setTimeout(() => child.emit('error', timeout), seconds * 1000)
+  try {
+    const [, stderr, [status]] = await Promise.all([
+      read(child.stdout),
+      readStream(child.stderr, INPUT_LIMITS.namedFileBytes),
+      once(child, 'close'),
+    ])
+    if (status !== 0)
+      throw new RenderError(`${program} failed.`, String(stderr).replace(LOG, '').trim() || `exit status ${status}`)
+  } catch (error) {
+    if (error instanceof TooLargeError) throw new RenderError(`the output of ${program} is not read: ${error.message}.`)
+    throw error instanceof RenderError ? error : new RenderError(`${program} failed.`, describeSystemError(error))
+  } finally {
+    clearTimeout(timer)
+    child.kill('SIGKILL')
+    child.stdout.destroy()
+    child.stderr.destroy()
   }
 }
 
