@@ -57,6 +57,16 @@ test.each([
   assert.doesNotMatch(stderr, /helm dependency build|damaged/)
 })
 
+test.each([
+  ['values.yaml', `a: [${'x,'.repeat(3_000_000)}]`, /values\.yaml was skipped: .* of memory/],
+  ['templates/_helpers.tpl', '{{ 1 }}'.repeat(2_000_000), /_helpers\.tpl was skipped: .* of memory/],
+])('a chart whose %s does not fit into memory is refused', (path, text, message) => {
+  const chart = { 'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n', 'templates/role.yaml': roles(1) }
+  const { status, stderr } = runWithHeap(200, folderWith({ ...chart, [path]: text }), ['check'])
+  assert.equal(status, 2, stderr)
+  assert.match(stderr, message)
+})
+
 test.skipIf(process.platform === 'win32')(
   '--context reads 20,000 pods with a heap of 1 GB',
   () => {

@@ -55,7 +55,7 @@ test.runIf(isThorough)(
     for (let i = 0; i < 22; i++) write(`${String.fromCharCode(97 + i)}.yaml`, large)
     const { status, stderr, total } = outcome(run('whichrule check . v.yaml'))
     assert.equal(status, 2)
-    const reason = 'the manifests in the folders have more than 20 MB in total. To read it, pass its path.'
+    const reason = 'the manifests in the folders have more than 20 MB in total.'
     const advice = 'To leave out large files, such as test data, list them under "ignore" in .whichrule.yaml.'
     assert.deepEqual(stderr, [`whichrule: u.yaml was skipped: ${reason} ${advice}`])
     assert.match(total ?? '', /in 21 files \(1 more not read\)/)
@@ -182,10 +182,11 @@ test.runIf(isThorough)('a large file is read if it is named, otherwise skipped w
   const { run, write } = watchWorkspace()
   write('a.yaml')
   write('large.yaml', POLICY + '#'.repeat(50_000_000))
-  const message = 'whichrule: large.yaml was skipped: it is larger than 50 MB. To read it, pass its path.'
+  const message =
+    'whichrule: large.yaml was skipped: it is larger than 50 MB. To leave out large files, such as test data, list them under "ignore" in .whichrule.yaml.'
   const total = '1 problem (1 error) in 1 file (1 more not read). 1 can be fixed with --fix.'
   for (const words of ['.', "'*.yaml'"]) {
-    assert.deepEqual(outcome(run(`whichrule check ${words}`)), { status: 1, stderr: [message], total })
+    assert.deepEqual(outcome(run(`whichrule check ${words}`)), { status: 2, stderr: [message], total })
   }
   for (const words of ['. large.yaml', 'large.yaml .', '*.yaml']) {
     assert.match(run(`whichrule check ${words}`).stdout, /2 problems \(2 errors\) in 2 files\./, words)

@@ -27,7 +27,7 @@ export function failAtExceededLimits(
   const [first, ...others] = new Set(sentences)
   if (first === undefined) return
   const more = others.length > 0 ? ` Limits also affect ${formatQuantity(others.length, 'more source')}.` : ''
-  terminal.fail(`${first}${more} To go on without it, list its folder under "ignore" in ${CONFIG_FILE}.`)
+  terminal.fail(`${first}${more} To go on without it, list its folder or file under "ignore" in ${CONFIG_FILE}.`)
 }
 
 const RULES_FOR_LIMITS: ReadonlySet<string> = new Set(['yaml/too-large', 'yaml/too-many-problems'])
