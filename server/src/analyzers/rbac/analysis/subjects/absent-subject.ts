@@ -49,8 +49,19 @@ export function isAbsentSubjectFor(
   if (cluster.isInFiles?.({ type: 'ServiceAccount', namespace, name: subject.name })) return false
   if (isTypo || isRenamed(candidate)) return true
   if (isNamedAfterSubject({ binding, subject }, account)) return false
-  return isNamedAfterAccount(candidate) || isOnlyAccount(candidate)
+  const isLikely = isNameOfWorkload || hasNameOfAccount(candidate) || grantsOneResource(binding, index)
+  return isLikely && (isNamedAfterAccount(candidate) || isOnlyAccount(candidate))
 }
+
+/** Another program's binding, such as a CI job's "web-deployer" for "github-actions", has none of these names. */
+const hasNameOfAccount = ({ binding, subject, account }: Candidate): boolean =>
+  subject.name === account.namespace ||
+  containsWords(subject.name, account.name) ||
+  binding.model.metadata.name === account.name
+
+/** Such a role seems to be written for the request, and a wrong guess gives away little. */
+const grantsOneResource = (binding: IndexedBinding, index: RbacIndex): boolean =>
+  new Set(index.roleOf(binding).rules.flatMap(({ rule }) => rule.resources)).size === 1
 
 /** Whether the name of a binding or its role says that it is for its subject, as "web-prometheus" does for "prometheus". */
 export const isNamedAfterSubject = ({ binding, subject: { name } }: MatchedSubject, account: Account): boolean =>
