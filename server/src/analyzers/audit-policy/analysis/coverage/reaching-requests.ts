@@ -159,7 +159,9 @@ function intersect(lists: readonly (readonly string[])[]): readonly string[] | u
 /** Returns the object names to which the rules limit a request, or undefined if any name matches. */
 function listNames(rules: readonly AuditRule[], request: RequestAttributes, { interest, version }: Search) {
   const isNameless = request.subresource === '' && (request.verb === 'create' || request.verb === 'deletecollection')
-  if (isNameless || (interest === 'alarming' && request.resource !== 'secrets')) return undefined
+  // One named ConfigMap is usually noise that is dropped on purpose. One named Secret, or a shell in one pod, is not.
+  const isNameSensitive = request.resource === 'secrets' || request.subresource !== ''
+  if (isNameless || (interest === 'alarming' && !isNameSensitive)) return undefined
   const lists = rules.map(rule => {
     const entries = listEntries(rule, request, version)
     const isForAll = entries.some(entry => entry.resources.length === 0 || entry.resourceNames.length === 0)

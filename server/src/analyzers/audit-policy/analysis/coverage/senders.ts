@@ -30,7 +30,7 @@ export const isLeaderElection = ({ user, verb, resource, namespace }: RequestAtt
 /** Checks whether a user or group belongs to Kubernetes itself, as the service accounts in kube-system do. */
 function isComponent(name: string): boolean {
   if (/^system:serviceaccounts?(?::|$)/.test(name)) return name.split(':')[2] === 'kube-system'
-  if (isAdministrator(name) || /^system:(?:anonymous|(?:un)?authenticated)$/.test(name)) return false
+  if (isAdministrator(name) || /^system:(?:anonymous|(?:un)?authenticated(?::.*)?)$/.test(name)) return false
   return name.startsWith('system:')
 }
 
