@@ -4,61 +4,92 @@
  */
 
 import type { CheckOptions } from '../api/problem.ts'
-import { memoizeByJson, memoizeByObject, once } from '../base/memoize.ts'
+import { groupBy } from '../base/group-by.ts'
+import { memoize, memoizeByJson, memoizeByObject } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
+import { listUnknownValues } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { type BaselineSource, type FindOld, identifyOtherObject, identifyPolicy } from './baseline.ts'
+import { createReader } from '../objects/struct-reader.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { type BaselineSource, type FindOld, identifyPolicy } from './baseline.ts'
 import type { BuiltObject } from './built-objects.ts'
 import { toReleaseOptions } from './charts/chart-target.ts'
-import { fileOfText, type SourceFile } from './files/source-file.ts'
+import { resolvePath } from './files/paths.ts'
+import { fileOfText } from './files/source-file.ts'
 import { createSnapshot, type Snapshot } from './snapshot/snapshot.ts'
 
-/** Returns the lookup among the objects that the same target printed before, with the same switches. */
+/**
+ * Returns the lookup among the objects that the same target printed before, with the same switches. An object that it did not print
+ * can have moved there from a plain manifest.
+ */
 export function findRenderedBaseline(
   { overlay: path = '', release }: BuiltObject,
-  source: BaselineSource,
+  findWritten: FindOld,
   snapshot: Snapshot,
   options: CheckOptions,
-): FindOld {
+): FindOld | undefined {
+  const { source } = findWritten
+  if (!source) return undefined
   const target = { path, set: release?.toggles ?? [], ...toReleaseOptions(options) }
-  const listObjects = once(() => snapshot.memo(createRenderer)(source)(target))
+  const findNamesakes = (object: KubernetesObject) =>
+    snapshot.memo(createRenderer)(source)(target).get(identifyPrinted(object)) ?? []
   const find: FindOld = (object, analyzer) => {
-    const identity = identifyPolicy(object, analyzer)
-    const oldObject = listObjects().findLast(
-      candidate => candidate.kind === object.kind && identifyPolicy(candidate, analyzer) === identity,
-    )
-    return identity !== undefined && oldObject && source.wasAccepted(oldObject, analyzer) ? oldObject : undefined
+    if (identifyPolicy(object, analyzer) === undefined) return undefined
+    const printed = findNamesakes(object).at(-1)
+    if (printed) return source.wasAccepted(printed, analyzer) ? printed : undefined
+    const written = findWritten(object, analyzer)
+    return written && !written.document.template && !isStillThere(written, snapshot) ? written : undefined
   }
-  const ofOtherKind = (object: KubernetesObject) =>
-    listObjects().findLast(candidate => identifyOtherObject(candidate) === identifyOtherObject(object))
-  return Object.assign(find, { ofOtherKind })
+  return Object.assign(find, { ofOtherKind: (object: KubernetesObject) => findNamesakes(object).at(-1) })
 }
+
+/** A manifest that stays next to the chart is another way to install the object. */
+const isStillThere = ({ uri, document }: KubernetesObject, { files }: Snapshot): boolean =>
+  files.get(uri)?.text().includes(document.text) === true
 
 type AskedTarget = ReturnType<typeof toReleaseOptions> & { path: string; set: readonly string[] }
 
 const createRenderer = (snapshot: Snapshot) =>
-  memoizeByObject(({ texts }: BaselineSource) => {
-    const changedFiles = texts
-      .filter(({ uri, text }) => snapshot.files.get(uri)?.text() !== text)
-      .map(text => fileOfText(text, snapshot.settings))
-    const knownUris = new Set(texts.map(({ uri }) => uri))
-    const findSnapshot = memoizeByJson((path: string) => toEarlierSnapshot(path, snapshot, changedFiles))
-    return memoizeByJson(({ path, ...releaseOptions }: AskedTarget): KubernetesObject[] => {
+  memoizeByObject((source: BaselineSource) => {
+    const findSnapshot = memoize((path: string) => toEarlierSnapshot(path, snapshot, source))
+    return memoizeByJson(({ path, ...releaseOptions }: AskedTarget) => {
       const { built, charts, includedCharts } = runSync(findSnapshot(path).targets())
       const chart = [...charts, ...includedCharts].find(candidate => candidate.path === path)
       const target = chart ? runSync(chart.deploy(releaseOptions)) : built.find(candidate => candidate.path === path)
-      // The baseline does not say which files are new. If a template has moved, the object from its old file is the later one.
-      const isKnown = ({ uri }: KubernetesObject) => Number(knownUris.has(uri))
-      return (target?.resources ?? []).map(({ object }) => object).sort((a, b) => isKnown(a) - isKnown(b))
+      // Without one of its values files, the chart prints other objects than it did.
+      const resources = !target || listUnknownValues(target.gaps).length > 0 ? [] : target.resources
+      return groupBy(
+        resources.map(({ object }) => object),
+        identifyPrinted,
+      )
     })
   })
 
-/** Has only the files of one target, so that no other target is built again. */
-function toEarlierSnapshot(path: string, snapshot: Snapshot, changedFiles: readonly SourceFile[]): Snapshot {
+/** Has only the files of one target and those that are gone, so that no other target is built again. */
+function toEarlierSnapshot(path: string, snapshot: Snapshot, source: BaselineSource): Snapshot {
   const { built, charts, includedCharts } = runSync(snapshot.targets())
   const paths = [...charts, ...includedCharts, ...built].find(target => target.path === path)?.files ?? new Set()
-  const isRead = (file: SourceFile) => paths.has(file.path)
-  const earlierFiles = changedFiles.filter(file => isRead(file) || !snapshot.files.has(file.uri))
-  if (earlierFiles.length === 0) return snapshot
-  return createSnapshot([...[...snapshot.files.values()].filter(isRead), ...earlierFiles], snapshot.settings)
+  const files = [...snapshot.files.values()].filter(file => paths.has(file.path))
+  const { textsByPath, removedTexts } = snapshot.memo(createTextIndex)(source)
+  const earlierFiles = files.flatMap(file => {
+    const text = textsByPath.get(file.path)
+    // A baseline has no archives.
+    if (text === undefined) return source.isUnchanged(file.uri) || file.path.endsWith('.tgz') ? file : []
+    return text === file.text() ? file : fileOfText({ uri: file.uri, text }, snapshot.settings)
+  })
+  const isSame = removedTexts.length === 0 && files.every((file, i) => file === earlierFiles[i])
+  const removedFiles = removedTexts.map(text => fileOfText(text, snapshot.settings))
+  return isSame ? snapshot : createSnapshot([...earlierFiles, ...removedFiles], snapshot.settings)
+}
+
+const createTextIndex = ({ project }: Snapshot) =>
+  memoizeByObject(({ texts }: BaselineSource) => ({
+    textsByPath: new Map(texts.map(({ uri, text }) => [resolvePath(uri), text])),
+    removedTexts: texts.filter(({ uri }) => !project().fileAt(resolvePath(uri))),
+  }))
+
+/** Uses the namespace that the template prints, because `check` removes the assumed one. */
+function identifyPrinted({ kind, document, path }: KubernetesObject): string {
+  const metadata = createReader(nodeAt(document.root, [...path, 'metadata']), [])
+  return JSON.stringify([kind, metadata.text('namespace'), metadata.text('name')])
 }

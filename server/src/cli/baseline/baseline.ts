@@ -5,6 +5,7 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
+import { chartFoldersAround } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
@@ -164,7 +165,12 @@ export async function readBaselineTexts(
   )
   const files = groups.flatMap(group => group.files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
   rejectUnfetchedSubmodules(files, baseline)
-  return files
+  // A chart is rendered from all of its files, also from those that were not passed.
+  const contextFiles = groups
+    .flatMap(({ around }) => around)
+    .filter(({ path, unreadReason }) => unreadReason === undefined && !path.endsWith('.tgz'))
+    .filter(file => chartFoldersAround(file.path).length > 0 || file.objects().length === 0)
+  return [...contextFiles.map(({ uri, text }) => ({ uri, text: text() })), ...files]
 }
 
 /** Names the files of a baseline folder like their counterparts in the first PATH. A file that is named keeps its name. */
