@@ -74,12 +74,12 @@ test.skipIf(process.platform === 'win32')(
     const cwd = folderWith({})
     const bin = folderWith({ kubectl: `#!/bin/sh\nexec "${process.execPath}" "${script}" "$@"\n` })
     chmodSync(join(bin, 'kubectl'), 0o755)
-    const env = { PATH: bin + delimiter + process.env.PATH, PODS: '20000' }
+    const env = { PATH: bin + delimiter + process.env.PATH, PODS: '20010' }
     const args = ['explain', 'team0/pod0 -> team99/pod19999 9090', '--context', 'large']
     const { status, stdout, stderr } = runWithHeap(1024, cwd, args, env)
     assert.equal(status, 0, stderr)
     assert.match(stdout, /allows TCP http, which is 8080 on team99\/pod19999, not TCP 9090/)
-    assert.match(stderr, /only 2,000 of 20,000 pods are read with their commands/)
+    assert.match(stderr, /only 2,000 of 2,001 workloads are read with their commands/)
   },
   300_000,
 )

@@ -27,7 +27,7 @@ function countObjects(text: string): number {
   return count
 }
 
-const isParsedByHelm = (uri: string): boolean => /(?:^|\/)(?:values[^/]*\.ya?ml$|templates\/)/.test(uri)
+const isParsedByHelm = (uri: string): boolean => /(?:^|\/)(?:values[^/]*\.ya?ml$|templates\/.*(?<!\.json)$)/.test(uri)
 
 const estimateBytes = ({ uri, text }: SourceText): number =>
   text.length + perValue * countValues(text) * (isParsedByHelm(uri) ? helmFactor : 1) + perObject * countObjects(text)

@@ -62,15 +62,16 @@ function decodeRecords(part: Buffer, firstLine: number): { records: NumberedReco
       return true
     },
     visit({ type, start, end }) {
-      const text = part.toString('utf8', start, end).trim()
-      const json = type === 'object' ? parseJsonObject(text) : undefined
-      if (text !== '') records.push({ line: advanceTo(start), text: unquote(text), json })
+      const written = part.toString('utf8', start, end).trim()
+      const text = unquote(written)
+      const json = type === 'object' || text !== written ? parseJsonObject(text) : undefined
+      if (written !== '') records.push({ line: advanceTo(start), text, json })
     },
   })
   return { records, nextLine: advanceTo(latin1.length) }
 }
 
-/** Among JSON objects, a one-line request can be a JSON string. */
+/** Among JSON objects, a one-line request or an event can be a JSON string. */
 function unquote(text: string): string {
   if (!text.startsWith('"')) return text
   try {

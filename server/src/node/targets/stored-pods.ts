@@ -71,21 +71,32 @@ function trimWorkload(workload: Fields): Fields {
 
 const isPod = ({ apiVersion, kind }: StoredObject): boolean => apiVersion === 'v1' && kind === 'Pod'
 
+/** Replicas have the same details, so one pod speaks for its owner. */
+function identifyOwner(pod: unknown): string {
+  const { namespace, name, ownerReferences } = fieldsOf(fieldsOf(pod).metadata)
+  const owner = fieldsOf(Array.isArray(ownerReferences) ? ownerReferences[0] : undefined)
+  return `${namespace}/${owner.kind}/${owner.name ?? name}`
+}
+
 /** Creates a function for the objects of one listing. It counts their pods. */
 export function createObjectTrimmer(): (value: unknown) => StoredObject {
   let pods = 0
+  const owners = new Set<string>()
   return value => {
     const object = fieldsOf(value)
-    if (isPod(object)) return trimPod(object, ++pods <= INPUT_LIMITS.detailedPods)
-    return object.apiVersion === 'apps/v1' || object.kind === 'Job' ? trimWorkload(object) : object
+    if (!isPod(object)) return object.apiVersion === 'apps/v1' || object.kind === 'Job' ? trimWorkload(object) : object
+    const owner = identifyOwner(object)
+    const position = owners.has(owner) ? pods + 1 : owners.add(owner).size
+    pods++
+    return trimPod(object, position <= INPUT_LIMITS.detailedPods)
   }
 }
 
 /** Says what was removed although a rule or a hint can read it. */
 export function describeOmittedDetails(objects: readonly StoredObject[]): string[] {
-  const pods = objects.filter(isPod).length
-  const share = `${formatCount(INPUT_LIMITS.detailedPods)} of ${formatCount(pods)} pods`
-  return pods > INPUT_LIMITS.detailedPods
+  const owners = new Set(objects.filter(isPod).map(identifyOwner)).size
+  const share = `${formatCount(INPUT_LIMITS.detailedPods)} of ${formatCount(owners)} workloads`
+  return owners > INPUT_LIMITS.detailedPods
     ? [`only ${share} are read with their commands, variables and annotations`]
     : []
 }
