@@ -150,6 +150,9 @@ test('A name that a template prints cannot be renamed', async () => {
 test('An expectation in a template is about its chart', async () => {
   const { problems, edit } = await openChart()
   edit(POLICY, 'spec:', `# expect: ${REQUEST} => allowed\n# expect: shop-web -> shop-db 80 => denied\nspec:`)
+  // The default values disable the policy, so everything is allowed.
+  assert.deepEqual(await problems(POLICY), ['7 expect/unmet'])
+  edit(VALUES, 'enabled: false', 'enabled: true')
   assert.deepEqual(await problems(POLICY), [])
   edit(VALUES, '5432', '80')
   assert.deepEqual(await problems(POLICY), ['6 expect/unmet', '7 expect/unmet'])

@@ -79,6 +79,9 @@ const EXPLAINED = [
   // The user of the chart has to fill in the value.
   'check/charts/empty-value, : rbac/annotation-value',
   'check/false-alarms/empty-default-at-the-end-of-a-name, charts/pantry: apiserver/invalid',
+  'check/template-mistakes/short-key-is-no-typo, : apiserver/invalid',
+  // The chart may be installed in kube-system.
+  'check/rbac/built-in-role-may-be-in-reach, c: rbac/role-not-found',
   // The label that breaks these peers is reported once, in the kustomization.
   'check/kustomize/one-cause-many-warnings, locks: netpol/wrong-dns-peer',
   // The source shows that the second rule is meant, so its dash is no typo.
@@ -100,6 +103,6 @@ const EXPLAINED = [
 test('each error and warning in the output of the examples and cases is reported for their sources', () => {
   const problems = PROJECTS.flatMap(compareWithOutput)
   const unreported = problems.flatMap(({ title, isReported }) => (isReported ? [] : title))
-  assert.deepEqual([...new Set(unreported)].sort(), EXPLAINED)
+  assert.deepEqual([...new Set(unreported)].sort(), EXPLAINED.toSorted())
   assert.ok(problems.length > 10, `Only ${problems.length} problems were compared.`)
 }, 120_000)

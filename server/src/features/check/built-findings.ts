@@ -128,7 +128,7 @@ function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
 function chooseBaseline(build: BuiltObject, settings: BuiltSettings): FindOld | undefined {
   const { findOld, snapshot } = settings
   if (build.overlay === undefined) return findOld
-  return build.object.rendered && findOld.source && findRenderedBaseline(build, findOld.source, snapshot, settings)
+  return build.object.rendered && findRenderedBaseline(build, findOld, snapshot, settings)
 }
 
 /**

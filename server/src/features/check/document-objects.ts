@@ -71,13 +71,8 @@ export function* checkObjectsOfDocument(
 
   const buildsByPath = indexBuilds(builtObjects, document)
   const writtenCluster = snapshot && lookUp && (() => lookUp(snapshot.written()))
-  const { reports, superseded: supersededKeys } = yield* checkAsWritten(policies, {
-    settings,
-    findOld,
-    limit,
-    buildsByPath,
-    writtenCluster,
-  })
+  const check = { settings, findOld, limit, buildsByPath, writtenCluster }
+  const { reports, superseded: supersededKeys } = yield* checkAsWritten(policies, check)
   const renderedFindings = builtFindings.filter(({ isRendered }) => isRendered)
   const textFindings = [
     ...reports.filter(report => !(chartFile && isForOtherVersions(report, chartFile))),
@@ -102,7 +97,11 @@ export function* checkObjectsOfDocument(
   // Check the rendered objects again without their cluster, to see which findings other objects resolve or change.
   const standaloneFindings =
     textFindings.length + switchedFindings.length === 0 ? [] : yield* checkAlone(renderedObjects)
-  const outputFindings = [...renderedFindings, ...standaloneFindings, ...switchedFindings]
+  // The earlier version of a chart cannot always be rendered, so the output does not overrule a rejected change of the text.
+  const changeFindings = policies.flatMap(policy =>
+    textFindings.length > 0 && findOld(policy.object, policy.analyzer) ? compareWithBaseline(policy, check).added : [],
+  )
+  const outputFindings = [...renderedFindings, ...standaloneFindings, ...switchedFindings, ...changeFindings]
   const keptFindings = withoutAcceptedOutput(textFindings, outputFindings, document.document, allBuilds)
   const findings =
     renderedObjects.length === 0

@@ -5,8 +5,9 @@ import { syntaxFindings } from '../../analyzers/validation/syntax.ts'
 import { isGoFile } from '../../base/file-names.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { lineAt, readLine } from '../../yaml/lines.ts'
+import { createDelimitedScalarTest } from '../../yaml/parse/real-parts.ts'
 import { findTemplateParts, isVariableInScalar } from '../../yaml/template/find-parts.ts'
-import { hasScriptPlaceholder, SCRIPT_PLACEHOLDER } from '../../yaml/template/script-placeholder.ts'
+import { SCRIPT_PLACEHOLDER } from '../../yaml/template/script-placeholder.ts'
 
 /**
  * A folder also has files of other tools, which are skipped. A file that the user names is meant to be valid, whatever it has.
@@ -15,7 +16,7 @@ import { hasScriptPlaceholder, SCRIPT_PLACEHOLDER } from '../../yaml/template/sc
 export function findManifestSyntaxErrors(uri: string, document: YamlDocument, isNamed = false): Finding[] {
   const error = document.problems[0] ?? document.unread
   if (!error || isGoFile(uri) || !(isNamed || isManifest(uri, document))) return []
-  if (isFilledInLater(document, error.start)) return []
+  if (isTemplate(document) || isAtPlaceholder(document, error.start)) return []
   return syntaxFindings(document).map(finding => ({ ...finding, fixes: [] }))
 }
 
@@ -28,16 +29,37 @@ const TOP_LEVEL_KEYS = { yaml: /^(?:apiVersion|kind|metadata):/gm, json: /"(?:ap
 const isManifest = (uri: string, { text, format }: YamlDocument): boolean =>
   APPLIED_FILE.test(uri) && new Set(text.match(TOP_LEVEL_KEYS[format])).size >= 2
 
-/** Whether a template or a script may turn the text into valid YAML. A variable inside a scalar cannot do that. */
-function isFilledInLater(document: YamlDocument, errorOffset: number): boolean {
-  const { text, template, lineStarts } = document
-  if (template && !findTemplateParts(text).every(part => isVariableInScalar(text, part))) return true
-  const line = lineAt(lineStarts, errorOffset)
-  return (
-    hasScriptPlaceholder(readLine(document, line)) ||
-    ENDS_WITH_PLACEHOLDER.test(readLine(document, Math.max(line - 1, 0)))
-  )
+/** The start of an expression of Terraform that goes on in the next line. */
+const OPEN_EXPRESSION = /(?<!\$)\$\{[^{}\n]{0,300}(?:\{\s*)?$/gm
+
+/** Whether a template can print YAML syntax. A variable in a scalar cannot, and neither can anything in quotes or in a block scalar. */
+function isTemplate({ text, root }: YamlDocument): boolean {
+  const isInScalar = createDelimitedScalarTest(root)
+  const starts = [
+    ...findTemplateParts(text).flatMap(part => (isVariableInScalar(text, part) ? [] : part.start)),
+    ...Array.from(text.matchAll(OPEN_EXPRESSION), ({ index }) => index),
+  ]
+  return starts.some(start => !isInScalar(start))
 }
 
-/** A placeholder at the end of a line can open the block below it. */
-const ENDS_WITH_PLACEHOLDER = new RegExp(`(?<!\\$)${SCRIPT_PLACEHOLDER.source} ?$`)
+/** A line, or the value of its key, that is as a whole a placeholder, a word in capitals, or a shell command in backticks. */
+const PLACEHOLDER_VALUE = new RegExp(
+  String.raw`^[ -]*(?:[\w./-]+: +)?(?![{(][^{(])(?:${SCRIPT_PLACEHOLDER.source}|[@*%]*[A-Z][A-Z\d_]{2,}[@*%]*|\x60.*\x60)$`,
+)
+
+/** YAML reads the start of "{registry}/web" as a mapping. */
+const FORMAT_FIELD = /: \{\w+\}\S/
+
+/** Whether a script may replace the text of an error, or the value above it that opens its block. */
+function isAtPlaceholder(document: YamlDocument, errorOffset: number): boolean {
+  const line = lineAt(document.lineStarts, errorOffset)
+  const [previous = '', current = ''] = [Math.max(line - 1, 0), line].map(index => readLine(document, index).trimEnd())
+  const column = errorOffset - (document.lineStarts[line] ?? 0)
+  const isValueOrBareLine = column > current.indexOf(': ')
+  const opensBlock = previous.endsWith('>') && current.search(/\S/) > previous.search(/[^ -]/)
+  return (
+    FORMAT_FIELD.test(current) ||
+    (isValueOrBareLine && PLACEHOLDER_VALUE.test(current)) ||
+    (opensBlock && PLACEHOLDER_VALUE.test(previous))
+  )
+}

@@ -30,7 +30,7 @@ export function* withoutValidOutput(
 /** Drops an error of kube-apiserver in a printed line, if the output has no finding of that rule. */
 export function withoutAcceptedOutput(
   textFindings: readonly SourceFinding[],
-  outputFindings: readonly SourceFinding[],
+  outputFindings: readonly Pick<SourceFinding, 'finding'>[],
   document: YamlDocument,
   builds: readonly BuiltObject[],
 ): SourceFinding[] {

@@ -41,6 +41,9 @@ interface TemplateReads {
   used: Set<ValueRead>
   /** True if it reads a missing dependency, calls `fail`, or prints a required value as more than a scalar. */
   hasUnknownOutput: boolean
+  /** True if the last value that it has looked up does not exist. */
+  endsAtAbsentValue?: boolean
+  error?: RenderError
 }
 
 const NOT_TRACED: UnsetValues = { keys: new Set(), readsUnknown: true, findMeantKey: () => undefined }
@@ -56,15 +59,21 @@ export function traceUnsetValues(chart: LoadedChart, release: Release): (templat
   })
   if (inputs instanceof RenderError) return () => NOT_TRACED
   const { plan, definitions } = inputs
-  const suppliesKey = createDependencyTest(plan)
   const knownDicts = collectValueDicts(plan.values)
+  const suppliesKey = createDependencyTest(plan, knownDicts)
   // A subchart with several aliases runs each of its templates several times.
   const readsByText = new Map<string, TemplateReads>()
   for (const template of plan.templates) {
     const reads = readsByText.get(template.file.text()) ?? createReads()
     readsByText.set(template.file.text(), reads)
-    attemptWithBudget(budget, () => recordReads(template, definitions, suppliesKey, reads))
+    const result = attemptWithBudget(budget, () => recordReads(template, definitions, suppliesKey, reads))
+    if (result instanceof RenderError) reads.error = result
   }
+  // A helper of a missing library can add values with `set` or `merge`, which a later template then reads.
+  const lacksLibrary = plan.instances.some(instance => listMissingDependencies(instance).length > 0)
+  if (lacksLibrary && [...readsByText.values()].some(({ error }) => error?.kind === 'dependency'))
+    for (const reads of readsByText.values())
+      reads.hasUnknownOutput ||= reads.error !== undefined && reads.endsAtAbsentValue === true
   const required = groupBy(
     [...readsByText.values()].flatMap(reads => [...reads.required]),
     ({ key }) => key,
@@ -105,14 +114,26 @@ const toUnsetValues = (
 
 type KeyTest = (dict: Dict, key: string) => boolean
 
-/** A dependency supplies the values under its name. With `import-values`, it can supply any value that is not there. */
-function createDependencyTest(plan: Plan): KeyTest {
+/**
+ * Returns a test for an unset value. A dependency supplies the values under its name that its parent does not set. With
+ * `import-values`, it can supply any value.
+ */
+function createDependencyTest(plan: Plan, knownDicts: ReadonlySet<Dict>): KeyTest {
   const names = new Set(plan.instances.flatMap(listMissingDependencies).map(([name]) => name))
   const exportsValues = plan.instances.some(({ dependencies }) =>
     dependencies.some(({ key, fields }) => names.has(key) && readListValue(fields, 'import-values').length > 0),
   )
-  return (dict, key) => names.has(key) || (exportsValues && !isTruthy(dict.get(key)?.value ?? null))
+  const roots = new Set(plan.templates.map(({ scope }) => scope.get('Values')?.value).filter(isDict))
+  const subtrees = [...roots].flatMap(root => [...names].map(name => root.get(name)?.value).filter(isDict))
+  const dependencyDicts = new Set(subtrees.flatMap(subtree => [...collectValueDicts(subtree)]))
+  const isRootOrCopy = (dict: Dict) => roots.has(dict) || !knownDicts.has(dict)
+  return (dict, key) =>
+    exportsValues || (names.has(key) && isRootOrCopy(dict)) || (dependencyDicts.has(dict) && !dict.has(key))
 }
+
+/** The map that has .Values and .Release. No value can add a key to it, or one of these objects to another map. */
+const isHelmObject = (dict: Dict, key: string): boolean =>
+  dict.has('Subcharts') || ['Values', 'Release', 'Chart'].includes(key)
 
 /** A placeholder that follows no key in its line. The real value may be a mapping or a list there. */
 const PLACEHOLDER_AS_STRUCTURE = new RegExp(`^(?![ -]*[\\w./-]+: ).*${PLACEHOLDER}`, 'm')
@@ -120,8 +141,9 @@ const PLACEHOLDER_AS_STRUCTURE = new RegExp(`^(?![ -]*[\\w./-]+: ).*${PLACEHOLDE
 function recordReads(template: PlannedTemplate, definitions: Definitions, suppliesKey: KeyTest, reads: TemplateReads) {
   const flow = followReads(read => reads.used.add(read))
   function onRead(dict: Dict, key: string): void {
+    reads.endsAtAbsentValue = !dict.has(key) && !isHelmObject(dict, key)
+    if (isTruthy(dict.get(key)?.value ?? null) || isHelmObject(dict, key)) return
     reads.hasUnknownOutput ||= suppliesKey(dict, key)
-    if (isTruthy(dict.get(key)?.value ?? null)) return
     reads.unset.set(key, dict)
     flow.onUnsetRead({ dict, key })
   }

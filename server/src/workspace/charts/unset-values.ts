@@ -4,6 +4,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { TemplateMistake } from '../../cluster/gap.ts'
 import { traceUnsetValues } from '../../helm/analysis/unset-values.ts'
 import type { WrittenSpan } from '../../objects/object.ts'
+import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 import type { ChartRelease } from '../targets/resource.ts'
 import { readLineAt } from './invalid-text.ts'
 
@@ -12,22 +13,36 @@ export const traceRelease = memoizeByObject(({ chart, release }: ChartRelease) =
 )
 
 /** Adds the lazy tests for values. `template` is the text of the template that was running. */
-export const withValueTests = (mistake: TemplateMistake, template: string, release: ChartRelease): TemplateMistake => ({
+export const withValueTests = (
+  mistake: TemplateMistake,
+  template: string,
+  release: ChartRelease,
+  printedLine = '',
+): TemplateMistake => ({
   ...mistake,
   readsUnknown: () => traceRelease(release)(template).readsUnknown,
-  readsUnsetValue: () => namesUnsetValue(mistake.source, traceRelease(release)(template).keys),
+  readsUnsetValue: () =>
+    EMPTY_TAG.test(printedLine) || namesUnsetValue(mistake.source, traceRelease(release)(template).keys),
 })
+
+/** A value that ends with a colon, as in "image: shop:". A helper can print that without naming the tag in this line. */
+const EMPTY_TAG = /: \S*:\s*$/
 
 /** A variable can hold any value. */
 const VARIABLE = /\$\w/
 
 const namesUnsetValue = (source: WrittenSpan, unsetKeys: ReadonlySet<string>): boolean =>
-  VARIABLE.test(readLineAt(source.object.document, source.span.start)) ||
-  listValueKeys(source).some(key => unsetKeys.has(key))
+  VARIABLE.test(readLines(source)) || listValueKeys(source).some(key => unsetKeys.has(key))
 
-/** A path below .Values, a field of the dot inside "with" or "range", or a quoted key. Helm's own objects are capitalized. */
-const VALUE_PATH = /(?<=\.Values)(?:\.\w+)+|(?<=[\s({])\.[a-z][\w.]*|(?<=\.Values.{0,200}")[\w-]+(?=")/g
+/** An action can go on in the next line. */
+const readLines = ({ object: { document }, span: { start, end } }: WrittenSpan): string =>
+  `${readLineAt(document, start)} ${document.text.slice(start, end)}`
 
-/** Lists the keys of the values that a line of a template names. */
-export const listValueKeys = ({ object, span }: WrittenSpan): string[] =>
-  (readLineAt(object.document, span.start).match(VALUE_PATH) ?? []).flatMap(path => path.split('.')).filter(Boolean)
+/** A field, or the quoted key of `index`, `get` or `dig`. */
+const VALUE_KEY = /(?<=\.)\w+|(?<=\b(?:index|get|dig) [^{}]{1,200}")[\w./-]+(?=")/g
+
+/** Lists the keys of the values that the actions in a line of a template name. */
+export function listValueKeys(source: WrittenSpan): string[] {
+  const text = readLines(source)
+  return findTemplateParts(text).flatMap(({ start, end }) => text.slice(start, end).match(VALUE_KEY) ?? [])
+}

@@ -10,7 +10,8 @@ import { findTemplateParts, OUTPUT } from '../template/find-parts.ts'
 import type { TemplatePart } from '../template/part.ts'
 import { findPlaceholderLines } from '../template/placeholder-lines.ts'
 import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
-import { readValidYaml } from './read-text.ts'
+import { readValidYaml, readYamlText } from './read-text.ts'
+import { toTextUnits } from './units.ts'
 
 /**
  * Finds a document's template parts. In valid YAML, it drops false matches, such as "{#" in one string and "#}" in
@@ -21,7 +22,7 @@ export function findRealTemplateParts(text: string): TemplatePart[] {
   const placeholderLines = findPlaceholderLines(text)
   const needsParse = parts.length + placeholderLines.length > 0 || mayHaveBareVariables(text)
   const validYaml = needsParse ? readValidYaml(text) : undefined
-  if (!validYaml) return withVariables(parts, placeholderLines)
+  if (!validYaml) return withVariables(parts, withoutTextOfScalars(placeholderLines, text))
   const { root, comments } = validYaml
   const scalarsAndComments = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
   const realParts = withVariables(
@@ -30,6 +31,22 @@ export function findRealTemplateParts(text: string): TemplatePart[] {
   )
   // A part that starts with the "#" is a value that ytt or a script fills in.
   return realParts.every(({ start }) => endOfLast(comments, start - 1) > start) ? [] : realParts
+}
+
+/** A script in a block scalar can have a line such as "$COMMAND". The text is invalid, so this needs the parser's recovery. */
+function withoutTextOfScalars(spans: readonly Span[], text: string): readonly Span[] {
+  if (spans.length === 0) return spans
+  const { root } = readYamlText({ text, units: toTextUnits(text), templateLines: undefined })
+  const isInScalar = createDelimitedScalarTest(root)
+  return spans.filter(({ start }) => !isInScalar(start))
+}
+
+/** Returns a test for whether an offset is in a quoted or a block scalar, whose text is no YAML syntax. */
+export function createDelimitedScalarTest(root: Node | undefined): (offset: number) => boolean {
+  const scalars = leavesOf(root)
+    .filter(leaf => leaf.type === 'scalar' && leaf.style !== 'plain')
+    .sort((a, b) => a.start - b.start)
+  return offset => endOfLast(scalars, offset - 1) > offset
 }
 
 /** Adds the variables that are not in a part yet, and keeps the order. */
@@ -50,8 +67,8 @@ const endOfLast = (spans: readonly Span[], offset: number): number =>
   spans[findLastIndexBefore(spans, offset)]?.end ?? 0
 
 /** The scalars and aliases that have a text. */
-function leavesOf(root: Node | undefined): Span[] {
-  const leaves: Span[] = []
+function leavesOf(root: Node | undefined): Node[] {
+  const leaves: Node[] = []
   const waiting = root ? [root] : []
   for (let node = waiting.pop(); node; node = waiting.pop()) {
     if (!isCollection(node)) leaves.push(node)
