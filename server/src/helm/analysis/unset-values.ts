@@ -131,9 +131,9 @@ function createDependencyTest(plan: Plan, knownDicts: ReadonlySet<Dict>): KeyTes
     exportsValues || (names.has(key) && isRootOrCopy(dict)) || (dependencyDicts.has(dict) && !dict.has(key))
 }
 
-/** The map that has .Values and .Release. No value can add a key to it, or one of these objects to another map. */
+/** .Release, and the map that has it. No value can add a key to them, or one of Helm's objects to another map. */
 const isHelmObject = (dict: Dict, key: string): boolean =>
-  dict.has('Subcharts') || ['Values', 'Release', 'Chart'].includes(key)
+  dict.has('Subcharts') || dict.has('IsUpgrade') || ['Values', 'Release', 'Chart'].includes(key)
 
 /** A placeholder that follows no key in its line. The real value may be a mapping or a list there. */
 const PLACEHOLDER_AS_STRUCTURE = new RegExp(`^(?![ -]*[\\w./-]+: ).*${PLACEHOLDER}`, 'm')
