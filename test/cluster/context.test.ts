@@ -256,3 +256,25 @@ test('`allow` prints objects that kubectl applies', async () => {
   await kubectl('apply --filename=-', stdout)
   assert.match(allow().stdout, /^# Already allowed/)
 })
+
+test("A vendor's kind that ends in NetworkPolicy makes an answer uncertain, as in a file", async () => {
+  const definition = `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: fencenetworkpolicies.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { plural: fencenetworkpolicies, kind: FenceNetworkPolicy }
+  versions:
+    - { name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } } }
+`
+  const policy =
+    'apiVersion: example.com/v1\nkind: FenceNetworkPolicy\nmetadata: { name: fence, namespace: shop }\nspec: { egress: [] }'
+  const ask = () => run('explain', '--context', 'alice', '--request', 'shop/web -> shop/db 80').stdout
+  await kubectl('create --filename=-', definition)
+  await kubectl('wait --for=condition=Established customresourcedefinition/fencenetworkpolicies.example.com')
+  assert.match(ask(), /^✓ Allowed /)
+  await kubectl('create --filename=-', policy)
+  assert.match(ask(), /^\? .*FenceNetworkPolicy shop\/fence/s)
+})

@@ -18,6 +18,9 @@ import {
 import { RenderError, runTool, streamTool } from './run-tool.ts'
 import { createObjectTrimmer, describeOmittedDetails } from './stored-pods.ts'
 
+/** Stands for every kind that ends in NetworkPolicy, whichever vendor defines it. */
+const NETWORK_POLICIES = '*NetworkPolicy'
+
 /** Pairs of analyzers and the resources that they need. */
 const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
   [
@@ -26,14 +29,9 @@ const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
   ],
   [
     ['network-policy'],
-    `services nodes ciliumcidrgroups.cilium.io ingresses.networking.k8s.io networkpolicies.networking.k8s.io
+    `services nodes ciliumcidrgroups.cilium.io ingresses.networking.k8s.io
     httproutes.gateway.networking.k8s.io grpcroutes.gateway.networking.k8s.io
-    tlsroutes.gateway.networking.k8s.io tcproutes.gateway.networking.k8s.io
-    ciliumnetworkpolicies.cilium.io ciliumclusterwidenetworkpolicies.cilium.io
-    networkpolicies.crd.projectcalico.org globalnetworkpolicies.crd.projectcalico.org
-    networkpolicies.crd.antrea.io clusternetworkpolicies.crd.antrea.io
-    adminnetworkpolicies.policy.networking.k8s.io baselineadminnetworkpolicies.policy.networking.k8s.io
-    clusternetworkpolicies.policy.networking.k8s.io`,
+    tlsroutes.gateway.networking.k8s.io tcproutes.gateway.networking.k8s.io ${NETWORK_POLICIES}`,
   ],
   [['rbac', 'csi-driver'], 'serviceaccounts'],
   [
@@ -92,7 +90,7 @@ export async function readCluster(
     const resourceNames = analyzers.length > 0 ? names.split(/\s+/) : []
     return resourceNames.flatMap(name =>
       servedResources
-        .filter(servedResource => servedResource.name === name)
+        .filter(served => (name === NETWORK_POLICIES ? served.kind.endsWith('NetworkPolicy') : served.name === name))
         .map(resource => ({ ...resource, analyzers })),
     )
   })
