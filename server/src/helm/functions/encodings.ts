@@ -173,3 +173,5 @@ export const ENCODING_FUNCTIONS: Functions = {
     defineFunction('a*', () => createStruct('sprig.certificate', { Cert: PLACEHOLDER, Key: PLACEHOLDER })),
   ),
 }
+
+export const sha256Hex = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)))
