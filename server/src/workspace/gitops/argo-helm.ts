@@ -5,6 +5,7 @@ import type { ValuesLayer } from '../../helm/model/types.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { joinPath, resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -42,7 +43,7 @@ export function readRelease(source: StructReader, folder: string, application: A
   const values: ValuesLayer[] = [
     ...files.flatMap(file => ('candidates' in file ? [] : { file })),
     ...(inlineValues ? [readInlineValues(object, path, inlineValues, context.project)] : []),
-    ...parameterSource.structs('parameters').map(toSetArgument),
+    ...parameterSource.structs('parameters').map(parameter => toSetArgument(parameter, application)),
   ]
   const fileParameters = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
   return {
@@ -59,10 +60,20 @@ export function readRelease(source: StructReader, folder: string, application: A
   }
 }
 
-/** Replaces the variables of Argo CD's build environment that the Application determines. Others stay as they are. */
-function substituteBuildEnvironment(text: string, application: ArgoApplication): string {
-  return text.replace(/\$\{ARGOCD_APP_(NAME|NAMESPACE)\}|\$ARGOCD_APP_(NAME|NAMESPACE)\b/g, (_, inBraces, bare) =>
-    (inBraces ?? bare) === 'NAME' ? application.name : readDestinationNamespace(application),
+/** The variables of Argo CD's build environment that the Application determines. */
+const BUILD_VARIABLES: ReadonlyMap<string, (application: ArgoApplication) => string | undefined> = new Map([
+  ['ARGOCD_APP_NAME', ({ name }) => name],
+  ['ARGOCD_APP_NAMESPACE', readDestinationNamespace],
+  ['ARGOCD_APP_PROJECT_NAME', ({ spec }) => spec.optionalText('project')],
+  ['ARGOCD_APP_SOURCE_TARGET_REVISION', ({ spec }) => structAt(spec, 'source').optionalText('targetRevision')],
+])
+
+const BUILD_VARIABLE = /\$\$|\$\{((?:ARGOCD|KUBE)_\w+)\}|\$((?:ARGOCD|KUBE)_\w+)/g
+
+/** Replaces the build variables, and "$$" with "$". One that is not in the files, such as the commit, becomes `unknown`, or else stays. */
+export function substituteBuildEnvironment(text: string, application: ArgoApplication, unknown?: string): string {
+  return text.replace(BUILD_VARIABLE, (written, inBraces, bare) =>
+    written === '$$' ? '$' : (BUILD_VARIABLES.get(inBraces ?? bare)?.(application) ?? unknown ?? written),
   )
 }
 
@@ -127,8 +138,8 @@ export function inputsOfSource(source: StructReader, application: ArgoApplicatio
 const NO_FOLDER = '\0'
 
 /** Converts a Helm parameter to a --set argument. Argo CD escapes commas in the value, unless it is a list. */
-function toSetArgument(parameter: StructReader): ValuesLayer {
-  const value = parameter.text('value')
+function toSetArgument(parameter: StructReader, application: ArgoApplication): ValuesLayer {
+  const value = substituteBuildEnvironment(parameter.text('value'), application, PLACEHOLDER)
   const escaped = value.startsWith('{') && value.endsWith('}') ? value : value.replace(/(?<!\\),/g, '\\,')
   return { set: `${parameter.text('name')}=${escaped}`, isString: parameter.bool('forceString') === true }
 }
