@@ -251,7 +251,7 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
     '+dither',
     '-strip',
     '-colors',
-    '64',
+    name.endsWith('.gif') ? '40' : '64',
     ...animation,
     `${root}/docs/images/${name}`,
   ])
