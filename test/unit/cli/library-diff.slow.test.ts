@@ -22,7 +22,9 @@ function comparesWholeFolder(id: string): boolean {
   const paths = [...files.keys(), ...changedFiles.keys()]
   const choosesFiles = paths.some(path => path.startsWith('../') || CHOOSES_FILES.test(path) || isSkippedYaml(path))
   const hasOnlyTexts = [...files.values(), ...changedFiles.values()].every(content => isUtf8(Buffer.from(content)))
-  return hasOnlyOutputOptions && setup.expanded.length === 0 && !choosesFiles && hasOnlyTexts
+  // Past a size limit, the command line prints no list.
+  const isRefused = steps[0]?.recordedStdout === ''
+  return !isRefused && hasOnlyOutputOptions && setup.expanded.length === 0 && !choosesFiles && hasOnlyTexts
 }
 
 const toSourceTexts = (texts: Texts): SourceText[] => Array.from(texts, ([uri, text]) => ({ uri, text }))
