@@ -149,7 +149,7 @@ function createResourceFinder(
   }
 }
 
-/** The custom resources that a role names. "*" is no name: kubectl sends it as it is, in the core group. */
+/** The custom resources that a role names. Excludes "*", which kubectl sends unchanged, in the core group. */
 function listNamedResources(object: KubernetesObject): { group: string; resource: string }[] {
   const access = readAccessObject(object)
   if (!access || !('rules' in access)) return []

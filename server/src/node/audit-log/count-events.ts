@@ -115,7 +115,7 @@ function readQuickly(json: string, names: ReadonlySet<string>): string | undefin
   return `{"level":"${level}","stage":"${stage}","request":{"user":${userJson},"verb":"${verb}",${resourceOrPathJson}}}`
 }
 
-/** The fallback: extracts an event's key with JSON.parse, and removes its indentation. Undefined if it is no event. */
+/** Extracts an event's key with JSON.parse, and removes its indentation. Returns undefined for other JSON. */
 function readSlowly(json: string, names: ReadonlySet<string>): { eventKey: string; json: string } | undefined {
   // An exception for each line of another kind of file would be slow.
   const event = /"(?:Event|requestURI)"/.test(json) ? parseJsonObject(fromBytes(json)) : undefined

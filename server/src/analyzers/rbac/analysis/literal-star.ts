@@ -1,7 +1,7 @@
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
 
 /**
- * Explains a request whose resource or subresource has a star that is no wildcard, as a sentence without its period.
+ * Explains that a "*" in a resource or subresource is matched literally. The sentence has no final period.
  * No client sends such a request, so a rule that lists the same text would grant nothing.
  */
 export function describeLiteralStar({ verb, apiGroup, resource, subresource }: RequestAttributes): string | undefined {

@@ -1,6 +1,6 @@
 /**
  * Recognizes a subject that names a service account which exists nowhere, and that was meant for another account of its
- * namespace. Files also bind the accounts of other programs, so the absence alone is no evidence.
+ * namespace. Files also bind the accounts of other programs, so a missing account alone does not prove a mistake.
  */
 
 import { folderOfPath } from '../../../../base/file-names.ts'
