@@ -96,6 +96,7 @@ const server = await build({
 /** VS Code loads extensions as CommonJS, and in a browser only as CommonJS. */
 const extension = {
   ...common,
+  platform: 'node',
   format: 'cjs',
   external: ['vscode'],
   // Converted to require(), because only that finds the module `vscode`.
@@ -106,20 +107,20 @@ const extension = {
 const clientLater = {
   name: 'client-later',
   setup: ({ onResolve }) =>
-    onResolve({ filter: /\/language-client\.node\.ts$/ }, ({ kind }) =>
+    onResolve({ filter: /\/language-client\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './language-client.js', external: true } : undefined,
     ),
 }
 const client = await build({
   ...extension,
-  entryPoints: { main: 'client/src/main.node.ts', 'language-client': 'client/src/language-client.node.ts' },
-  platform: 'node',
+  entryPoints: { main: 'client/src/main.node.ts' },
   plugins: [clientLater],
 })
-const webClient = await build({
+/** Like the server, this bundle is for both Node and a browser. */
+const languageClient = await build({
   ...extension,
-  entryPoints: { 'main.web': 'client/src/main.web.ts' },
-  platform: 'browser',
+  entryPoints: { 'language-client': 'client/src/language-client.ts' },
+  conditions: ['browser'],
 })
 
 for (const folder of ['client/dist', 'server/dist/lsp'])
@@ -127,7 +128,7 @@ for (const folder of ['client/dist', 'server/dist/lsp'])
 
 /** One file for each package: the extension, and the library with the command line. */
 const notices = {
-  'THIRD_PARTY_NOTICES.txt': [client, webClient, server],
+  'THIRD_PARTY_NOTICES.txt': [client, languageClient, server],
   'server/THIRD_PARTY_NOTICES.txt': [library, commandLine, server],
 }
 for (const [file, bundles] of Object.entries(notices))

@@ -8,7 +8,8 @@ const INSPECTOR_PORT = 6009
 export function activate(context: ExtensionContext): void {
   activateExtension(context, {
     async open(options) {
-      const { LanguageClient, TransportKind } = await import('./language-client.node.ts')
+      const { loadNodeClient } = await import('./language-client.ts')
+      const { LanguageClient, TransportKind } = await loadNodeClient()
       // This script starts the bundle with a code cache.
       const module = context.asAbsolutePath('server/bin/whichrule-language-server.cjs')
       const run = { module, transport: TransportKind.ipc }

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { runInNewContext } from 'node:vm'
 import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, test } from 'vitest'
 import { listBrokenLinks } from '../support/broken-links.ts'
@@ -22,7 +23,6 @@ const CONTENTS = [
   'changelog.md',
   'client/dist/language-client.js',
   'client/dist/main.js',
-  'client/dist/main.web.js',
   'docs/*.json',
   'docs/*.md',
   'docs/README.md',
@@ -118,4 +118,11 @@ test('the bundle that VS Code loads at each start has no LSP library, and is und
     [],
   )
   assert(statSync(join(root, 'client/dist/main.js')).size < 150_000)
+})
+
+test('the bundle that both hosts share runs nothing when it loads, so a browser needs no module of Node', () => {
+  const module = { exports: {} }
+  // This context has neither `require` nor `process`.
+  runInNewContext(readFileSync(join(root, 'client/dist/language-client.js'), 'utf8'), { module })
+  assert.deepEqual(Object.keys(module.exports), ['activate', 'loadNodeClient'])
 })
