@@ -3,8 +3,9 @@
 import { memoizeByObject } from '../base/memoize.ts'
 import { isDeepTree } from '../yaml/deep.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { isEncrypted, readTextWithoutSopsData, SOPS_FIELD } from '../yaml/sops.ts'
 import { nodeToValue } from '../yaml/value.ts'
-import type { KubernetesObject } from './object.ts'
+import { hasEncryptedValues, type KubernetesObject } from './object.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 
@@ -21,16 +22,22 @@ export function readPolicyFields(object: KubernetesObject): PolicyFields {
   // The aliases of an invalid document can form a cycle.
   if (document.problems.length > 0 || isDeepTree(root))
     return { content: undefined, metadata: {}, unknownText: document.text }
-  const { metadata: writtenMetadata, status: _, ...content } = toFields(nodeToValue(root))
+  const { metadata: writtenMetadata, status: _, ...fields } = toFields(nodeToValue(root))
+  // The data of SOPS changes with every edit, and the cluster never gets it.
+  const { [SOPS_FIELD]: __, ...decryptedFields } = fields
+  const content = isEncrypted(root) ? decryptedFields : fields
   const metadata = toFields(writtenMetadata)
   const hasTemplateLine = document.template && !rendered && /^\s*\{[{%]/m.test(document.text)
-  const isUnknown = hasTemplateLine || hasPlaceholder(JSON.stringify([content, metadata.name, metadata.namespace]))
+  const isUnknown =
+    hasTemplateLine ||
+    hasEncryptedValues(object) ||
+    hasPlaceholder(JSON.stringify([content, metadata.name, metadata.namespace]))
   const sources = [object, ...(object.patches ?? []).map(patch => patch.object)]
   return { content, metadata, unknownText: isUnknown ? sources.map(stripFormatting).join() : undefined }
 }
 
 const stripFormatting = memoizeByObject(({ document }: KubernetesObject) =>
-  document.text.replaceAll(/(?:^|\s)#.*|["'\s]/gm, ''),
+  readTextWithoutSopsData(document).replaceAll(/(?:^|\s)#.*|["'\s]/gm, ''),
 )
 
 const isFields = (value: unknown): value is Fields =>

@@ -26,6 +26,8 @@ export interface YamlDocument {
   guessedFrom?: number
   /** Contains Helm or Jinja template parts. */
   template: boolean
+  /** SOPS has encrypted some of its values, which are placeholders in the tree. */
+  hasCiphertext?: true
   /** The offset of each line's first character. */
   lineStarts: number[]
 }

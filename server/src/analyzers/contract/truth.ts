@@ -1,4 +1,5 @@
 import { listAnd } from '../../base/wording.ts'
+import { hasEncryptedValues, type KubernetesObject } from '../../objects/object.ts'
 
 /**
  * Three-valued logic: true, false, or a list of conditions that the files cannot decide. A list means true if all its
@@ -60,3 +61,16 @@ export const dependsOnTemplate = (isAsWritten: boolean): readonly Condition[] =>
 export const holdsOnlyIf = (on: string, holds: string, isAsWritten = false): readonly Condition[] => [
   { on, holds: () => holds, isAsWritten },
 ]
+
+/** The same as `FILLED_IN`, for values that SOPS has encrypted. */
+export const DECRYPTED: Condition = { on: 'values that SOPS has encrypted', holds: () => 'the encrypted values match' }
+
+/** Returns the condition for the unknown parts of these objects. */
+export const chooseUnknownCause = (objects: readonly (KubernetesObject | undefined)[]): Condition =>
+  objects.some(object => object && hasEncryptedValues(object)) ? DECRYPTED : FILLED_IN
+
+/** Names the unknown parts of an object in a sentence. */
+export function nameUnknownParts(object: KubernetesObject): string {
+  if (hasEncryptedValues(object)) return 'encrypted values'
+  return object.document.template ? 'template values' : 'unreadable text'
+}

@@ -5,10 +5,9 @@ import { createNodeLocator, type NodeLocator } from '../../yaml/locate.ts'
 import type { Path, Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
-import { isEncrypted, isEncryptedValue } from '../../yaml/sops.ts'
+import { isEncrypted, SOPS_FIELD } from '../../yaml/sops.ts'
 import type { Entry, MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { listNodes } from '../../yaml/walk.ts'
 import { MAX_FINDINGS } from '../contract/finding.ts'
 
 /** Problems that the Kubernetes decoder finds before validation. Paths start at the object. */
@@ -42,17 +41,9 @@ export function findStructureProblems(
   const locator = createNodeLocator(root)
   const problems = firstOfEach(validate.errors ?? [])
     .flatMap(error => fromAjv(error, value, schema, locator))
-    .filter(({ path }) => path[0] !== 'sops' || !isPlainInEncryptedFile(root))
+    .filter(({ path }) => path[0] !== SOPS_FIELD || !isEncrypted(root))
   return hasDuplicateKeys ? [...problems, ...duplicates(root)] : problems
 }
-
-/**
- * Whether an object only differs from its decrypted form by the field "sops". If it has an encrypted value, the error
- * for that field stays, so that answers about the object are not certain.
- */
-const isPlainInEncryptedFile = (root: MappingNode): boolean =>
-  isEncrypted(root) &&
-  !fieldsOf(root).all.some(({ key, value }) => key !== 'sops' && listNodes(value).some(isEncryptedValue))
 
 /** Limits the errors with the same keyword, because lists with aliases can have very many. */
 function firstOfEach(errors: readonly ErrorObject[]): readonly ErrorObject[] {

@@ -2,12 +2,14 @@
  * Finds the requests that two versions of an audit policy log differently. A missing policy is treated as logging
  * nothing.
  */
+
 import type { AuditChange } from '../../../api/diff.ts'
 import type { AuditOutcome } from '../../../api/explanation.ts'
 import { mapVersions, type Suspect, VERSIONS } from '../../../objects/changes.ts'
+import { hasEncryptedValues } from '../../../objects/object.ts'
 import { toApiRequest } from '../../../request/model/normalize.ts'
 import type { Compared, DiffDraft } from '../../contract/diff.ts'
-import { FILLED_IN } from '../../contract/truth.ts'
+import { chooseUnknownCause } from '../../contract/truth.ts'
 import { toRecording } from '../../shared/recordings.ts'
 import { buildExactAuditRule } from '../allow/exact-rule.ts'
 import { readAcceptedAuditPolicy } from '../evaluate/accepted.ts'
@@ -26,19 +28,23 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   const version = objects.after ? 'after' : 'before'
   const object = objects[version]
   const minor = compared[version].context.version
-  const isTemplate = VERSIONS.some(side => objects[side]?.document.template)
+  const isEncrypted = VERSIONS.some(side => objects[side] && hasEncryptedValues(objects[side]))
+  const hasUnknownParts = isEncrypted || VERSIONS.some(side => objects[side]?.document.template)
   const isSameText = objects.before?.document.text === objects.after?.document.text
-  if (!object || (isTemplate ? isSameText : !changes.isChanged(version, object))) return {}
+  if (!object || (hasUnknownParts ? isSameText : !changes.isChanged(version, object))) return {}
   const wholePolicy: Suspect = { version, object, path: object.path }
   const reportNotCompared = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([wholePolicy])[0] }] })
-  const templateNotice = isTemplate && reportNotCompared('the template code of an audit policy')
+  const unknownPartsNotice =
+    hasUnknownParts && reportNotCompared(`the ${isEncrypted ? 'encrypted values' : 'template code'} of an audit policy`)
   const [before, after] = VERSIONS.map(side =>
     objects[side]
       ? readAcceptedAuditPolicy(objects[side], minor)
       : readAuditPolicy({ ...object.root, entries: [] }, NO_FILE),
   )
   if (!before || !after)
-    return templateNotice || reportNotCompared(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
+    return (
+      unknownPartsNotice || reportNotCompared(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
+    )
   // Excepted requests are masked by prepending rules with level None. Failed logins cannot be masked, because no rule
   // can match only them.
   const maskingRules = except.flatMap(request =>
@@ -70,11 +76,11 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
       logs: directionOf(change),
       ...(danger && { danger }),
       ...(detail && { detail }),
-      ...(isTemplate && { dependsOn: [FILLED_IN.on] }),
+      ...(hasUnknownParts && { dependsOn: [chooseUnknownCause([objects.before, objects.after]).on] }),
       causes: changes.causes([likeliestCause, ...otherCauses, ...settingLocations]),
     }
   })
-  return { audit, ...templateNotice }
+  return { audit, ...unknownPartsNotice }
 }
 
 const NO_FILE = { path: [], document: 0, kindLeftOut: false, isPart: false, complete: true }

@@ -5,7 +5,7 @@
 import type { DriverChange } from '../../../api/diff.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatKindAndName, mapVersions, type Version } from '../../../objects/changes.ts'
-import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
+import { canDifferFromText, hasEncryptedValues, type KubernetesObject } from '../../../objects/object.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { areModelsEqual } from '../../shared/compare-lists.ts'
 import { listDriverEffects } from '../analysis/effects.ts'
@@ -52,8 +52,11 @@ function changesOf(
   }
   if (version === 'before') return { drivers: [entry('', REMOVED)] }
   const existingObjects = oldObject ? [object, oldObject] : [object]
+  const unknownReason = existingObjects.some(hasEncryptedValues)
+    ? 'has encrypted values'
+    : 'is a template or has a syntax error'
   const skipReason = existingObjects.some(canDifferFromText)
-    ? 'is a template or has a syntax error'
+    ? unknownReason
     : existingObjects.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
       'kube-apiserver rejects in one version'
   if (skipReason)

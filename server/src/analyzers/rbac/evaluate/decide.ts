@@ -16,7 +16,15 @@ import { evaluateRoleRule } from './evaluate-rule.ts'
 import { roleRuleAllows } from './match.ts'
 import { findMisplacedBinding } from './misplaced-binding.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from './rbac-index.ts'
-import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision, UnboundRole } from './results.ts'
+import {
+  type BindingResult,
+  type DefaultGrant,
+  hasAllRules,
+  type ListResult,
+  type NearRule,
+  type RbacDecision,
+  type UnboundRole,
+} from './results.ts'
 
 /** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */
 export const MASTERS = 'system:masters'
@@ -172,7 +180,7 @@ export function createRoleEvaluator(
   const outcomeByRole = new Map<IndexedRole | string, BindingOutcome>()
   /** A templated roleRef can mean any role, and a denial is only certain if all rules of the role are known. */
   const isCertain = (binding: IndexedBinding, { given: grantedRole, answer }: BindingOutcome): boolean =>
-    !hasPlaceholder(binding.model.roleRef.name) && (answer !== false || grantedRole.complete)
+    !hasPlaceholder(binding.model.roleRef.name) && (answer !== false || hasAllRules(grantedRole))
   const evaluateRoleOf = (binding: IndexedBinding) => {
     const grantedRole = grantedFor(request, index.roleOf(binding))
     const cacheKey = grantedRole.role ?? grantedRole.title

@@ -4,7 +4,7 @@ import { type FileSearch, formatScopeOfAbsence } from '../../../cluster/search-s
 import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { type Minor, NEWEST } from '../../../kubernetes/version.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
-import { isSameObject, type KubernetesObject, readWrittenText } from '../../../objects/object.ts'
+import { hasEncryptedValues, isSameObject, type KubernetesObject, readWrittenText } from '../../../objects/object.ts'
 import { canBecomeText, displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isCertainlyMisplaced } from '../model/built-in-role.ts'
 import { type DefaultRole, defaultRolesAt } from '../model/default-roles.ts'
@@ -43,6 +43,8 @@ export interface GrantedRole {
   defaultModel?: AnyRole
   /** The binding is a patch that only adds subjects, or a template fills in the role's kind. */
   isUnnamed?: boolean
+  /** SOPS has encrypted the kind, name or namespace by which the binding refers to it. */
+  isRefEncrypted?: true
   /** If it is not in the files, a role with the same name that this binding does not grant. */
   sameName?: IndexedRole | undefined
   /** It is in a running cluster whose roles of this kind could not be listed. */
@@ -160,6 +162,9 @@ export function indexRbac(
     const key = roleKey(roleRef, namespace)
     const role = (binding && findByVariable(key, binding, roles)) ?? rolesByKey.get(key) ?? defaults.get(key)
     const grantedRole = toGrantedRole(roleRef, role, namespace, aggregate)
+    // Two encrypted names have the same key, but need not be equal.
+    if (binding && hasPlaceholder(key) && hasEncryptedValues(binding))
+      return { ...toGrantedRole(roleRef, undefined, namespace, aggregate), isRefEncrypted: true }
     if (grantedRole.role) return grantedRole
     return {
       ...grantedRole,

@@ -1,3 +1,5 @@
+import { hasEncryptedValues, isOnlyEncrypted } from '../../../objects/object.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Truth } from '../../contract/truth.ts'
 import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model/model.ts'
@@ -103,11 +105,22 @@ export interface RbacDecision {
   unbound: readonly UnboundRole[]
 }
 
+/** Whether a role certainly has no further rules, although some of their values can be encrypted. */
+export const hasAllRules = ({ complete, role }: GrantedRole): boolean =>
+  complete || (role !== undefined && isOnlyEncrypted(role.object) && !nodeAt(role.object.root, ['aggregationRule']))
+
+/** Whether SOPS has encrypted values of a role, or of one of the roles that it aggregates. */
+export const isRoleEncrypted = ({ role, rules }: GrantedRole): boolean =>
+  [role, ...rules.map(({ from }) => from)].some(source => source && hasEncryptedValues(source.object))
+
 /**
  * Describes why a binding's result is uncertain, for `dependsOn`: the binding is templated, or its role's rules are
  * unknown.
  */
 export function describeBindingUncertainty({ given, rule, binding }: BindingResult): string {
+  if (given.isRefEncrypted || (rule && hasEncryptedValues(binding.object)))
+    return `the encrypted values of ${binding.title}`
+  if (!given.isCut && isRoleEncrypted(given)) return `the encrypted values of ${given.title}`
   if (rule) return `what a template fills in for ${binding.title}`
   if (given.isCut) return `the rules of ${given.title}, ${formatUnknownRole(given)}`
   if (given.role) return `what a template fills in for ${given.title}`
@@ -116,12 +129,14 @@ export function describeBindingUncertainty({ given, rule, binding }: BindingResu
 
 /** What is unknown about a role. Most texts start with `lead`, which joins them to the role's name. */
 export function formatUnknownRole(
-  { isUnnamed, role, isDefault, sameName, isCut, isUnread, formatScope }: GrantedRole,
+  { isUnnamed, isRefEncrypted, role, isDefault, sameName, isCut, isUnread, formatScope }: GrantedRole,
   lead = 'which is ',
 ): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
+  if (isRefEncrypted) return `${lead}identified by an encrypted value`
   if (isUnnamed) return `${lead}not named in these files`
   if (role?.object.document.problems.length) return `${lead}partly unreadable`
+  if (role && hasEncryptedValues(role.object)) return `${lead}partly encrypted`
   if (role) return `${lead}partly filled in by a template or could not be read`
   if (isDefault) return 'a default role, to which operators can add rules for their resources'
   if (isUnread) return `${lead}not readable in this context`

@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { formatMore, listAnd } from '../../../base/wording.ts'
 import { createGrantingRule, type GrantingRule } from '../../../kubernetes/rule-number.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
+import { hasEncryptedValues } from '../../../objects/object.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../contract/context.ts'
@@ -99,13 +100,17 @@ function locateGrantedRule({
 /** Describes why a grant is uncertain, for `dependsOn`: the binding is templated, or its role's rules are unknown. */
 export function unknownGrantReason({ binding, subject, given }: MatchedSubject & { given: GrantedRole }): string {
   const who = formatSubject(subject, binding.namespace)
+  const unknowns = hasEncryptedValues(binding.object) ? 'the encrypted values' : 'what a template fills in'
   return given.complete
-    ? `what a template fills in where ${binding.title} grants ${given.title} to ${who}`
+    ? `${unknowns} where ${binding.title} grants ${given.title} to ${who}`
     : `what ${binding.title} grants to ${who} with ${given.title}, ${formatUnknownRole(given)}`
 }
 
 /** Why the namespace of a binding is unknown; undefined if it is known. */
-function namespaceReason({ namespace, title }: IndexedBinding): string | undefined {
+function namespaceReason({ namespace, title, object }: IndexedBinding): string | undefined {
   if (namespace === FILES_NAMESPACE) return FILES_NAMESPACE_REASON
-  return hasPlaceholder(namespace) ? `the namespace that a template fills in for ${title}` : undefined
+  if (!hasPlaceholder(namespace)) return undefined
+  return hasEncryptedValues(object)
+    ? `the encrypted namespace of ${title}`
+    : `the namespace that a template fills in for ${title}`
 }

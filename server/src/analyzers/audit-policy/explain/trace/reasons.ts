@@ -16,8 +16,8 @@ export const failedConditionLabel = ({ condition, cause }: Failed): string =>
  * Formats why a rule's condition does not match: "matches create and update, not get". `cause.had` is the request's
  * value, and `cause.wanted` has the rule's values.
  */
-export function formatFailureCause({ answer, cause, condition }: Failed): string {
-  if (hasConditions(answer)) return `depends on template values in "${condition}"`
+export function formatFailureCause({ answer, cause, condition }: Failed, isEncrypted = false): string {
+  if (hasConditions(answer)) return `depends on ${isEncrypted ? 'encrypted' : 'template'} values in "${condition}"`
   switch (cause.type) {
     case 'no-user':
       return `matches ${condition === 'users' ? formatRuleValues(cause.wanted, 'user') : formatMembers(cause.wanted)}, but authentication failed, so there is no user`

@@ -1,12 +1,12 @@
 import type { AuditOutcome } from '../../../../api/explanation.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
-import type { KubernetesObject } from '../../../../objects/object.ts'
+import { hasEncryptedValues, type KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { spanOfPlace } from '../../../../yaml/locate.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
-import { hasConditions } from '../../../contract/truth.ts'
+import { hasConditions, nameUnknownParts } from '../../../contract/truth.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
 import { evaluateAuditRule, isScopeMismatch } from '../../evaluate/answer.ts'
 import { levelOfAuditRule } from '../../evaluate/evaluate.ts'
@@ -22,9 +22,10 @@ export function buildUnmatchedRuleStep(
   rule: AuditRule,
   request: RequestAttributes,
   version: Minor,
-  isTemplate: boolean,
+  object: KubernetesObject,
 ): StepDraft {
   const label = ruleLabel(rule)
+  const unknownParts = nameUnknownParts(object)
   const answer = evaluateAuditRule(rule, request, version)
   const evaluations = evaluateAuditConditions(rule, request, version)
   const failures = evaluations.filter(isFailed)
@@ -34,7 +35,10 @@ export function buildUnmatchedRuleStep(
       role: 'rule',
       label,
       result: 'depends',
-      reason: isTemplate ? 'depends on template values or an unreadable part' : 'depends on an unreadable part',
+      reason:
+        object.document.template || hasEncryptedValues(object)
+          ? `depends on ${unknownParts} or an unreadable part`
+          : 'depends on an unreadable part',
       at: atEntry(rule.path),
     }
   }
@@ -42,8 +46,8 @@ export function buildUnmatchedRuleStep(
     role: 'rule',
     label,
     result: truthToStepResult(answer),
-    reason: formatFailureCause(mainFailure),
-    brief: formatFailureCause(mainFailure),
+    reason: formatFailureCause(mainFailure, hasEncryptedValues(object)),
+    brief: formatFailureCause(mainFailure, hasEncryptedValues(object)),
     at: atValue(mainFailure.at),
   }
   if (!isNearMiss(failures, evaluations, request)) return step

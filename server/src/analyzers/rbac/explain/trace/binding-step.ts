@@ -1,10 +1,11 @@
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
+import { hasEncryptedValues } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atKey } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, quoteIfNeeded } from '../../../shared/quoting.ts'
-import { type BindingResult, formatUnknownRole } from '../../evaluate/results.ts'
+import { type BindingResult, formatUnknownRole, hasAllRules } from '../../evaluate/results.ts'
 import { formatRoleRule, formatSubject } from '../../model/words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
@@ -48,16 +49,22 @@ function denialBrief({ given, nearest }: BindingResult, isClosest: boolean): str
   return near ? `rule ${near.rule.effective.index + 1} of the role does not match` : 'no rule allows it'
 }
 
+/** An encrypted value does not make a role uncertain if another list of its rule already excludes the request. */
+const isRoleUncertain = ({ given, answer }: BindingResult): boolean =>
+  answer === false ? !hasAllRules(given) : !given.complete
+
 /** "grants Role shop/pod-reader: rule 1 allows it" */
 export function formatBindingResult(evaluation: BindingResult, request: RequestAttributes): string {
   const { given: grantedRole, rule: allowingRule, scope, subject } = evaluation
   if (allowingRule) {
     const start = `grants ${grantedRole.title}${grantedRole.role ? `: rule ${allowingRule.index + 1} allows it` : ', which allows it'}`
-    if (hasConditions(scope))
-      return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
-    return evaluation.answer === true || !subject ? start : `${start}, if the template fills in this user`
+    const isEncrypted = hasEncryptedValues(evaluation.binding.object)
+    const namespace = isEncrypted ? 'its encrypted namespace' : 'the namespace that the template fills in'
+    if (hasConditions(scope)) return `${start}, if ${namespace} is ${quoteIfNeeded(request.namespace)}`
+    if (evaluation.answer === true || !subject) return start
+    return `${start}, if ${isEncrypted ? 'its encrypted values name' : 'the template fills in'} this user`
   }
-  if (!grantedRole.complete) return `grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`
+  if (isRoleUncertain(evaluation)) return `grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`
   if (!grantedRole.role && !grantedRole.isDefault) return `grants ${grantedRole.title}, which does not exist`
   return `grants ${grantedRole.title}, which ${grantedRole.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
 }
@@ -73,7 +80,7 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
   const markedRule = isClosest ? evaluation.nearest()?.rule.effective : undefined
-  const steps = buildRoleRuleSteps(rules, request, markedRule)
+  const steps = buildRoleRuleSteps({ role, rules }, request, markedRule)
   return {
     // Editors do not mark a group, so the role's name does not repeat the mark on its rule.
     role: markedRule ? 'group' : 'policy',
@@ -87,12 +94,13 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
   }
 }
 
-function describeRoleResult({ given, rule }: BindingResult): Pick<StepDraft, 'result' | 'reason'> {
+function describeRoleResult(evaluation: BindingResult): Pick<StepDraft, 'result' | 'reason'> {
+  const { given, rule } = evaluation
   if (rule) {
     const reason = given.role ? `rule ${rule.index + 1} allows it` : `allows ${formatRoleRule(rule.rule)}`
     return { result: 'match', reason }
   }
-  if (!given.complete) return { result: 'depends', reason: formatUnknownRole(given, '') }
+  if (isRoleUncertain(evaluation)) return { result: 'depends', reason: formatUnknownRole(given, '') }
   return { result: 'no-match', reason: given.role || given.isDefault ? 'no rule allows it' : 'does not exist' }
 }
 

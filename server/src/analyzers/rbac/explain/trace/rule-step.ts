@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../../../../objects/object.ts'
+import { hasEncryptedValues, type KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
@@ -6,7 +6,7 @@ import { hasConditions } from '../../../contract/truth.ts'
 import type { EffectiveRule } from '../../evaluate/aggregate.ts'
 import { evaluateRoleRule } from '../../evaluate/evaluate-rule.ts'
 import type { ListResult, RuleResult } from '../../evaluate/results.ts'
-import type { PolicyRule } from '../../model/model.ts'
+import type { IndexedRole, PolicyRule } from '../../model/model.ts'
 import { formatRoleRule } from '../../model/words.ts'
 import { formatListMismatch, formatListResult } from './list-words.ts'
 
@@ -15,20 +15,23 @@ import { formatListMismatch, formatListResult } from './list-words.ts'
  * miss, is marked as decisive.
  */
 export function buildRoleRuleSteps(
-  rules: readonly EffectiveRule[],
+  { rules, role }: { rules: readonly EffectiveRule[]; role?: IndexedRole | undefined },
   request: RequestAttributes,
   closest?: EffectiveRule,
 ): StepDraft[] {
   const evaluated = rules.map(effective => evaluateRoleRule(effective, request))
   const allowing = evaluated.findIndex(({ answer }) => answer === true)
   const asked = allowing < 0 ? evaluated : evaluated.slice(0, allowing + 1)
-  return asked.map(result => ({ ...ruleStep(result), ...(result.effective === closest && { decides: true }) }))
+  return asked.map(result => ({ ...ruleStep(result, role), ...(result.effective === closest && { decides: true }) }))
 }
 
 /**
  * Builds the trace step for one rule. If several of its lists do not match, the reason prefers the resources or URLs.
  */
-function ruleStep({ effective: effectiveRule, answer, lists, near: isNearMiss }: RuleResult): StepDraft {
+function ruleStep(
+  { effective: effectiveRule, answer, lists, near: isNearMiss }: RuleResult,
+  role: IndexedRole | undefined,
+): StepDraft {
   const { rule, index, from: sourceRole } = effectiveRule
   const mismatchedLists = lists.filter(listResult => listResult.answer === false)
   const blamedList =
@@ -38,13 +41,16 @@ function ruleStep({ effective: effectiveRule, answer, lists, near: isNearMiss }:
   const isUncertain = hasConditions(answer)
   const reason = blamedList && !isUncertain ? formatListResult(blamedList) : formatGrant(rule, lists)
   const nearMissSuffix = isNearMiss ? ' (near miss)' : ''
+  const owner = sourceRole ?? role
+  const unknownPart =
+    owner && hasEncryptedValues(owner.object)
+      ? 'an encrypted value'
+      : 'a part that a template fills in or that could not be read'
   return {
     role: 'rule',
     label: `rule ${index + 1}${sourceRole ? ` (from ${sourceRole.title})` : ''}`,
     result: truthToStepResult(answer),
-    reason: isUncertain
-      ? 'depends on a part that a template fills in or that could not be read'
-      : reason + nearMissSuffix,
+    reason: isUncertain ? `depends on ${unknownPart}` : reason + nearMissSuffix,
     ...(!isUncertain && { brief: blamedList ? formatListMismatch(blamedList) : 'allows it' }),
     at: blamedList ? atValue(blamedList.at) : atEntry(rule.path),
     ...(isNearMiss && { near: isNearMiss }),

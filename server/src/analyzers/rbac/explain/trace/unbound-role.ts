@@ -48,7 +48,11 @@ export function buildUnboundRoleStep(
 ): StepDraft {
   const { role, rules, rule, nearest, isInScope } = unbound
   const annotation = rule && isInScope ? preview?.(role) : undefined
-  const ruleSteps = buildRoleRuleSteps(rules, request, isClosest ? (rule ?? nearest()?.rule.effective) : undefined)
+  const ruleSteps = buildRoleRuleSteps(
+    { role, rules },
+    request,
+    isClosest ? (rule ?? nearest()?.rule.effective) : undefined,
+  )
   return {
     role: 'policy',
     label: role.title,

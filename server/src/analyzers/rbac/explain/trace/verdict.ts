@@ -1,11 +1,18 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import { formatQuantity } from '../../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
+import { hasEncryptedValues } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import type { Reason } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import { quoteIfNeeded } from '../../../shared/quoting.ts'
-import { type BindingResult, formatUnknownRole, type RbacDecision, ruleIndexOfResult } from '../../evaluate/results.ts'
+import {
+  type BindingResult,
+  formatUnknownRole,
+  isRoleEncrypted,
+  type RbacDecision,
+  ruleIndexOfResult,
+} from '../../evaluate/results.ts'
 import type { PreviewAnnotation } from '../../evaluate/sdewan/results.ts'
 import { listNamespacesOfBuiltInRole } from '../../model/built-in-role.ts'
 import { formatSubject } from '../../model/words.ts'
@@ -37,11 +44,13 @@ export function formatRbacDecision(
         ]
       : []
   if (decision.allowed) return { text: formatGrant(firstResult), notes: otherBindingNotes }
-  // The answer is uncertain: because of a template, or else because the role is unknown or aggregates too much
+  // The answer is uncertain: because of a template or encryption, or else because the role is unknown or aggregates too much
   // (`isCut`).
+  const cause =
+    hasEncryptedValues(binding.object) || isRoleEncrypted(grantedRole) ? 'SOPS has encrypted' : 'A template fills in'
   if (rule || (grantedRole.role && !grantedRole.isCut))
     return {
-      text: `A template fills in part of ${binding.title} or its role`,
+      text: `${cause} part of ${binding.title} or its role`,
       notes: [`It ${formatBindingResult(firstResult, request)}`, ...otherBindingNotes],
     }
   return {
