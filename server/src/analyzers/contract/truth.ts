@@ -74,3 +74,9 @@ export function nameUnknownParts(object: KubernetesObject): string {
   if (hasEncryptedValues(object)) return 'encrypted values'
   return object.document.template ? 'template values' : 'unreadable text'
 }
+
+/** Makes a result name encryption, and not a template, as its cause. */
+export const blameEncryption = (answer: Truth): Truth =>
+  hasConditions(answer)
+    ? answer.map(condition => (condition.holds === FILLED_IN.holds ? { ...condition, ...DECRYPTED } : condition))
+    : answer

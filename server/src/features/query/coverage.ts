@@ -20,7 +20,7 @@ import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
 import { type Minor, resolveVersionRange } from '../../kubernetes/version.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { hasEncryptedValues, type KubernetesObject } from '../../objects/object.ts'
 import { listSourceDocuments } from '../../objects/source-documents.ts'
 import { normalizeRequest } from '../../request/model/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
@@ -161,7 +161,7 @@ export function acceptAuditPolicy(
 
 /** The indexes of the rules that a template fills in; undefined if no part of the policy depends on a template. */
 function findTemplatedRules(object: KubernetesObject, version: Minor): number[] | undefined {
-  if (!object.document.template) return undefined
+  if (!object.document.template && !hasEncryptedValues(object)) return undefined
   const { policy } = validateAuditPolicyFile(object, version)
   const indexes = policy.rules.filter(isTemplatedAuditRule).map(({ index }) => index)
   return indexes.length > 0 || policy.incomplete ? indexes : undefined

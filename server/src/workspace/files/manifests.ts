@@ -26,6 +26,7 @@ export const hasWordsOfManifest = ({ uri, text }: SourceText, settings: Detectio
   OF_KUSTOMIZE.test(text) ||
   text.includes('serviceAccount') ||
   mayHaveDeployer(text) ||
+  ENCRYPTED_TYPE.test(text) ||
   mayBeNamedByRole(text)
 
 const mayHaveRelevantObject = prefilter(hasWordsOfManifest)
@@ -35,6 +36,9 @@ const mayHaveRelevantObject = prefilter(hasWordsOfManifest)
  * dashboards, are skipped to save memory.
  */
 const mayBeNamedByRole = (text: string): boolean => text.length < 20_000 && /^kind: (?:ConfigMap|Secret)\b/m.test(text)
+
+/** Matches a kind or apiVersion that SOPS has encrypted. Such an object can be of any kind. */
+const ENCRYPTED_TYPE = /\b(?:kind|apiVersion)"?: "?ENC\[/
 
 /** Matches kustomize inputs: JSON patches, replacements, configurations and transformers. */
 const OF_KUSTOMIZE = /\bop"?:|\bfield(?:Paths|Specs):|\bpath: (?:spec|metadata|subjects)\/|Transformer\b/

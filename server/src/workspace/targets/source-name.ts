@@ -18,6 +18,8 @@ export type NamedSource =
   /** An item of a kustomization's "helmCharts". */
   | { type: 'chart'; name: string }
   | { type: 'dependency'; name: string; chart: string }
+  /** A policy whose kind, and usually also whose name, SOPS has encrypted. */
+  | { type: 'encrypted'; fileName: string }
 
 /** Returns the entry of `assumeEmpty` for a source, such as "HelmRelease shop/db". */
 export function nameSource(source: NamedSource): string {
@@ -35,6 +37,8 @@ export function nameSource(source: NamedSource): string {
       return `chart ${source.name}`
     case 'dependency':
       return `dependency ${source.name} of chart ${source.chart}`
+    case 'encrypted':
+      return `encrypted file ${source.fileName}`
   }
 }
 

@@ -25,6 +25,8 @@ export interface PeerContext {
   namespace: string
   /** Incomplete parts can differ from what is written. */
   isTemplate?: boolean
+  /** SOPS has encrypted values of the policy. This only affects the wording. */
+  isEncrypted?: boolean
   /** The API whose semantics apply to the peers. Default: Kubernetes. */
   api?: PolicyApi
   lookups?: Lookups | undefined

@@ -180,7 +180,8 @@ function toIndexed(object: KubernetesObject, policy: NetworkPolicy, api: PolicyA
     namespace,
     api,
     tier: policy.extension?.tier ?? 'NetworkPolicy',
-    isTemplate: canDifferFromText(object),
+    // A chart prints a placeholder for a value that is unknown, such as an encrypted one.
+    isTemplate: canDifferFromText(object) || hasPlaceholder(object.document.text),
     hasOpenTypes: hasOpenTypes(object, policy),
     title: formatNamespacedName(namespace, nameOf(policy)),
     number,

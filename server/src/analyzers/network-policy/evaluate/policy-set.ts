@@ -1,4 +1,5 @@
 import { memoize, once } from '../../../base/memoize.ts'
+import { isOnlyEncrypted } from '../../../objects/object.ts'
 import { allHold, FILLED_IN, holdsAsWritten, type Truth } from '../../contract/truth.ts'
 import { type Action, actionOfRule, rulesForDirection } from '../model/model.ts'
 import type { Reason } from './decision.ts'
@@ -6,7 +7,7 @@ import type { Endpoint } from './endpoint.ts'
 import { matchPeers } from './peer.ts'
 import { everyPort, type PortRange, type PortSet } from './port-set.ts'
 import { portsOfRule } from './ports.ts'
-import { createPeerContext, directionOfSide, type SelectedPolicy, type TrafficSide } from './selection.ts'
+import { createPeerContext, directionOfSide, type SelectedPolicy, type TrafficSide, withCauseOf } from './selection.ts'
 import { decideTieredPolicies, type TieredDecision, type TierInput } from './tiers.ts'
 
 /** The decision of one side's policies for all ports. */
@@ -57,7 +58,7 @@ export function createPolicyMatcher(selectedPolicy: SelectedPolicy, side: Traffi
   return cacheByEndpoint(({ end }) => {
     let reasons: Reason[] | undefined
     for (const rule of rules) {
-      const matches = matchPeers(rule, end, context)
+      const matches = withCauseOf(selectedPolicy.indexed, matchPeers(rule, end, context))
       if (matches === false) continue
       reasons ??= []
       reasons.push({ ...selectedPolicy, rule, action: actionOfRule(rule), matches })
@@ -71,8 +72,8 @@ export function createPolicyMatcher(selectedPolicy: SelectedPolicy, side: Traffi
 }
 
 /** Lists the actions of the rules that a template may add to the policy. */
-function listTemplatedActions({ indexed: { policy, isTemplate } }: SelectedPolicy): Action[] {
-  if (!isTemplate || !policy.open) return []
+function listTemplatedActions({ indexed: { policy, isTemplate, object } }: SelectedPolicy): Action[] {
+  if (!isTemplate || !policy.open || isOnlyEncrypted(object)) return []
   return policy.extension ? ['Accept', 'Deny'] : ['Accept']
 }
 
@@ -112,7 +113,7 @@ function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly
 function portsFor(reason: Reason, destination: Endpoint): readonly PortRange<Reason>[] {
   if (!reason.rule) return everyPort(reason)
   return portsOfRule(reason.rule, destination, reason.indexed.isTemplate).map(range => {
-    const when = allHold(range.reasons)
+    const when = withCauseOf(reason.indexed, allHold(range.reasons))
     return { ...range, reasons: [when === true ? reason : { ...reason, matches: allHold([reason.matches, when]) }] }
   })
 }

@@ -1,6 +1,14 @@
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
+import { hasEncryptedValues } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { allHold, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../contract/truth.ts'
+import {
+  allHold,
+  blameEncryption,
+  dependsOnTemplate,
+  FILLED_IN,
+  holdsOnlyIf,
+  type Truth,
+} from '../../contract/truth.ts'
 import { isolatesDirection } from '../model/defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model/model.ts'
 import type { Lookups } from './domains.ts'
@@ -43,7 +51,11 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
     if (selectorMatch === false) continue
     const isIsolating =
       !extension || !side || isolatesDirection(indexed.policy, directionOfSide(side)) || mayIsolate(indexed)
-    selected.push({ indexed, selects: allHold([selectorMatch, directionMatch]), isolates: isIsolating })
+    selected.push({
+      indexed,
+      selects: withCauseOf(indexed, allHold([selectorMatch, directionMatch])),
+      isolates: isIsolating,
+    })
   }
   if (index.adminAndCiliumPolicies.length === 0) return selected
   // Cilium learns the addresses for toFQDNs through dns rules, which can be in other policies.
@@ -52,6 +64,10 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
     .map(selected => (side === 'egress' && hasLearnedNames(selected.indexed) ? { ...selected, lookups } : selected))
     .sort((a, b) => TIERS.indexOf(a.indexed.tier) - TIERS.indexOf(b.indexed.tier))
 }
+
+/** The evaluation treats all placeholders alike. This names the right cause for the unknown parts of a policy. */
+export const withCauseOf = ({ isTemplate, object }: IndexedPolicy, answer: Truth): Truth =>
+  isTemplate && hasEncryptedValues(object) ? blameEncryption(answer) : answer
 
 const mayIsolate = ({ tier, hasOpenTypes }: IndexedPolicy): boolean => tier === 'NetworkPolicy' && hasOpenTypes
 
@@ -84,11 +100,12 @@ export function matchPolicySelector({ policy, api, namespace, isTemplate }: Inde
 }
 
 export const createPeerContext = (
-  { indexed: { isTemplate, api }, lookups }: SelectedPolicy,
+  { indexed: { isTemplate, api, object }, lookups }: SelectedPolicy,
   namespace: string,
 ): PeerContext => ({
   namespace,
   isTemplate,
+  isEncrypted: isTemplate && hasEncryptedValues(object),
   api,
   lookups,
 })

@@ -8,7 +8,7 @@ import {
   selectsLabels,
 } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { type Condition, dependsOnTemplate, type Truth } from '../../contract/truth.ts'
+import { blameEncryption, type Condition, dependsOnTemplate, type Truth } from '../../contract/truth.ts'
 import { quoteValue } from '../../shared/quoting.ts'
 
 /** Labels of a pod or namespace, and what is unknown about them. */
@@ -19,6 +19,8 @@ export interface Labeled {
   unknown: boolean
   /** A template may add labels. */
   incomplete: boolean
+  /** SOPS has encrypted values of the object, so placeholders in its labels come from no template. */
+  isEncrypted?: boolean
   /** The label keys whose presence and value are unknown, regardless of `labels`. */
   openKeys?: readonly string[]
   /**
@@ -61,10 +63,11 @@ export function matchSelector(selector: LabelSelector, podOrNamespace: Labeled, 
   }
   if (undecidedRequirements.length === 0 && !isTemplateDependent) return true
   const isAsWritten = selectsLabels(selector, podOrNamespace.labels)
-  return [
+  const conditions = [
     ...(undecidedRequirements.length > 0 ? [conditionOn(podOrNamespace, undecidedRequirements, isAsWritten)] : []),
     ...(isTemplateDependent ? dependsOnTemplate(isAsWritten) : []),
   ]
+  return podOrNamespace.isEncrypted ? blameEncryption(conditions) : conditions
 }
 
 /**

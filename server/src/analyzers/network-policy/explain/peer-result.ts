@@ -78,14 +78,19 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
 }
 
 /** Determines why an ipBlock does or does not match, and points at its cidr or the `except` item. */
-function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: PeerContext): Cause {
+function blockCause(
+  block: IPBlock,
+  mayMatch: boolean,
+  end: Endpoint,
+  { api, isEncrypted = false }: PeerContext,
+): Cause {
   const { cidr, except } = parseIpBlock(block)
   const at = [...block.path, 'cidr']
   if (!cidr && !hasPlaceholder(block.cidr)) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return { at, cause: { type: 'cluster-ip', cidr: block.cidr } }
   if (api === 'cilium' && matchLocations(end, WORLD) === false)
     return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
-  if (!cidr) return { at, cause: { type: 'unknown-cidr' } }
+  if (!cidr) return { at, cause: { type: 'unknown-cidr', isEncrypted } }
   if (matchHostName(block, end) && !hasAllIpv4(block))
     return { at, cause: { type: 'in-block', cidr: block.cidr, address: `the public address of ${end.title}` } }
   if (!mayMatch && end.type === 'address' && end.hostName)

@@ -47,8 +47,8 @@ export type PeerCause =
   /** Cilium does not match the Service "kubernetes" with a kube-apiserver on a node. */
   | { type: 'api-service' }
   | { type: 'target'; target: PeerTarget; isLookupMissing: boolean }
-  /** A template or a variable sets the CIDR. */
-  | { type: 'unknown-cidr' }
+  /** A template or a variable sets the CIDR, or it is encrypted. */
+  | { type: 'unknown-cidr'; isEncrypted: boolean }
   | { type: 'not-a-cidr'; cidr: string }
   | { type: 'not-an-address'; address: string }
   | { type: 'empty' }

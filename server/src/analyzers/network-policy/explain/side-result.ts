@@ -15,6 +15,7 @@ import {
   matchPolicySelector,
   type SelectedPolicy,
   type TrafficSide,
+  withCauseOf,
 } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model/model.ts'
@@ -106,6 +107,7 @@ function describePolicy(
     allows: anyHolds(policyReasons.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
     rules: rules.map((rule, i) => ({
       ...rule,
+      matches: withCauseOf(indexed, rule.matches),
       isReached: isReached && (decidingRuleIndex < 0 || i <= decidingRuleIndex),
     })),
   }

@@ -69,7 +69,9 @@ export function formatPeerCause({ cause, matches }: PeerResult, end: Endpoint): 
         ? `${formatPeerTarget(cause.target)} needs a dns rule, through which Cilium learns its addresses`
         : `${formatPeerTarget(cause.target)} ${formatInclusion(matches)} ${end.title}`
     case 'unknown-cidr':
-      return 'selects a range that a template or variable sets'
+      return cause.isEncrypted
+        ? 'selects a range that is encrypted'
+        : 'selects a range that a template or variable sets'
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':

@@ -1,3 +1,4 @@
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { formatShortList, quoteIfNeeded } from '../../../shared/quoting.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import { protocolOfPort } from '../../model/defaults.ts'
@@ -39,6 +40,7 @@ export function formatPortCause(
     case 'other-protocol':
       return `${portText}, but ${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? requestedPort.protocol : quoteIfNeeded(protocolOfPort(port))}`
     case 'no-such-name':
+      if (hasPlaceholder(String(port.port))) return portText
       return `${portText}, but ${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
     case 'names-unknown':
       return `${portText}, but its number on ${destination.title} is unknown`
