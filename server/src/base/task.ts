@@ -40,6 +40,11 @@ export function* mapTask<T, U>(items: Iterable<T>, work: (item: T) => Task<U>): 
   return results
 }
 
+/** Like `mapTask`, for work that returns lists. */
+export function* concatTask<T, U>(items: Iterable<T>, work: (item: T) => Task<readonly U[]>): Task<U[]> {
+  return (yield* mapTask(items, work)).flat()
+}
+
 /** `mapTask` that reports its progress. The last report has `done === total`, and ends the phase. */
 export function* mapPhase<T, U>(phase: string, items: readonly T[], work: (item: T) => Task<U>): Task<U[]> {
   const results: U[] = []

@@ -10,7 +10,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listScalarTexts } from '../../yaml/walk.ts'
-import { type GapQuestion, isNamedParticipant, type Reads, readLabelKeys } from '../contract/reads.ts'
+import { type GapQuestion, isNamedParticipant, type Participant, type Reads, readLabelKeys } from '../contract/reads.ts'
 import { CLUSTER_SCOPED, RBAC_KINDS } from './model/names.ts'
 
 export const ROLES_AND_BINDINGS: readonly string[] = RBAC_KINDS
@@ -24,7 +24,7 @@ export const rbacReads: Reads = {
 /**
  * Checks whether a source that could not be read, such as a remote chart, may contain a binding for the queried users,
  * groups or service accounts. As a heuristic, such a chart only binds accounts of its own namespace, anyone within that
- * namespace, and the subjects that its values list.
+ * namespace, and the subjects or accounts that its values name.
  */
 function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion): boolean {
   const queriedNamespace =
@@ -44,10 +44,17 @@ function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion
   const namespaces = [queriedNamespace, ...identities.map(({ namespace }) => namespace)].flatMap(
     namespace => namespace || [],
   )
-  // The values are not rendered, so this is only a search for the name in their keys and strings, which can contain YAML.
-  const text = listScalarTexts(object?.root).join('\n')
-  const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
-  return canScopeHold(scope, { namespaces }) || identities.some(({ name = '' }) => words.includes(name))
+  return canScopeHold(scope, { namespaces }) || identities.some(identity => isNamedInValues(identity, object))
+}
+
+/** The values are not rendered, so this is only a search in their keys and strings, which can contain YAML. */
+function isNamedInValues({ name = '', namespace = '' }: Participant, installer: KubernetesObject | undefined): boolean {
+  const text = listScalarTexts(installer?.root).join('\n')
+  const words = text.split(/[\s"',:[\]{}]+/)
+  if (words.includes('subjects')) return text.split(/[\s"',[\]{}]+/).includes(name)
+  const followsAccountKey = (word: string, i: number) =>
+    word === name && words.slice(Math.max(i - 3, 0), i).some(key => /serviceAccount/i.test(key))
+  return words.some(followsAccountKey) && words.includes(namespace)
 }
 
 /** Tests whether an object is a role with one of these names, or one that such a role aggregates. */

@@ -55,7 +55,13 @@ export const explainCommand: Command<typeof OPTIONS> = {
 /** Runs `whichrule explain`. Returns 1 if no policy applies to a request; a denial only fails with --fail-on. */
 async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Promise<ExitStatus> {
   const format = args.values.format ?? 'text'
-  const { typedEntries, log, explainedErrors, chosen: groups } = await openQuestions('explain', args, terminal)
+  const {
+    typedEntries,
+    log,
+    explainedErrors,
+    chosen: groups,
+    together,
+  } = await openQuestions('explain', args, terminal)
   const isVerbose = args.values.verbose === true
   const view = { ...terminal, isVerbose, nameObject: createObjectNamer(groups.map(({ group }) => group)) }
   // While a log is read, the progress line shows its percentage.
@@ -66,7 +72,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   let separator = ''
   for (const error of explainedErrors) await terminal.out(formatErrorCauses(format, error, view.nameObject), format)
   for await (const entry of log?.read(terminal) ?? typedEntries) {
-    const { answers, main } = answerEntry(entry, groups, runQuery)
+    const { answers, main } = answerEntry(entry, { chosen: groups, together }, runQuery)
     judged.push(judgeEntry(entry, { answers, main }))
     const isPrinted = isVerbose || format !== 'text' || !isLoggedEvent(entry)
     for (const part of isPrinted ? formatAnswers(format, answers, main, view) : []) {
@@ -77,7 +83,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
     if (terminal.isClosed() && !failsOnDenial) break
   }
   if (status === 1) reportGaps(groups, terminal)
-  failAtExceededLimits(groups, terminal)
+  failAtExceededLimits([together], terminal)
   const isUntested = judged.some(({ entry }) => isLoggedEvent(entry)) && !hasAccessVerdict(judged)
   const isFailing = failsOnDenial && (hasFailingDenial(judged) || isUntested)
   if (log) await printSummary(judged, log, { format, separator, isFailing }, terminal)

@@ -89,8 +89,10 @@ function listShownSentences(explanation: Explanation): [Sentence, ...Sentence[]]
 }
 
 /** Says how to allow a denied request, or how to get one verdict instead of a table. */
-function suggestNextStep({ word, likely = word, table = [], targets }: Explanation): string | undefined {
+function suggestNextStep({ word, likely = word, table = [], targets, sentences }: Explanation): string | undefined {
   if (likely === 'Denied') return 'To get the edit that allows it, run "whichrule allow" with the same request.'
+  // Selecting a target would only hide the other readings of the files.
+  if (sentences.at(-1)?.remedy?.id === 'configure-targets') return undefined
   // Only a target that is the first row by itself is advised. A part of that row can lack the policy that denies.
   const name = targets.find(target => target === table[0]?.targets[0])
   return name && toPrintableLine(`To get one verdict, add --target ${quoteForShell(name)}`)

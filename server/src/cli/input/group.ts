@@ -31,6 +31,7 @@ export interface FileGroup {
   findWorkTree?: SnapshotSettings['findWorkTree']
   testDataSettings?: TestDataSettings | undefined
   pathFromConfiguration?: SnapshotSettings['pathFromConfiguration']
+  namespacesByFile?: SnapshotSettings['namespacesByFile']
 }
 
 export interface OpenGroup {
@@ -56,6 +57,7 @@ export function openFileGroup(
     ...group.testDataSettings,
     chosenNamespace: given.namespace,
     isNamespaceChosen: given.isNamespaceChosen,
+    namespacesByFile: group.namespacesByFile,
     targets: group.definitions,
     assumeEmpty: group.config?.config.assumeEmpty,
     pathFromConfiguration: group.pathFromConfiguration,
@@ -67,7 +69,7 @@ export function openFileGroup(
 }
 
 /**
- * Merges the file groups (one per .whichrule.yaml) into one snapshot with the first group's configuration.
+ * Merges the file groups (one per .whichrule.yaml) into one snapshot.
  * `targetOption` is the value of --target.
  */
 export function openGroupsAsCluster(
@@ -79,7 +81,7 @@ export function openGroupsAsCluster(
   const contextFiles = groups.flatMap(group => group.around)
   const usesOnlyDiscovery = groups.every(({ definitions }) => definitions === undefined)
   const mergedGroup = {
-    config: groups[0]?.config,
+    ...mergeConfigurations(groups, cliOptions),
     input: groups[0]?.input,
     findWorkTree: groups[0]?.findWorkTree,
     testDataSettings: groups[0]?.testDataSettings,
@@ -93,6 +95,26 @@ export function openGroupsAsCluster(
   }
   const [openGroup] = filterGroupsByTarget([openFileGroup(mergedGroup, cliOptions)], targetOption) as [OpenGroup]
   return { ...openGroup, options: { ...openGroup.options, target: openGroup.target } }
+}
+
+/** Each file keeps the `namespace` of its configuration, and `assumeEmpty` adds up. The other settings are the first group's. */
+function mergeConfigurations(
+  groups: readonly FileGroup[],
+  cliOptions: CliOptions,
+): Pick<FileGroup, 'config' | 'namespacesByFile'> {
+  const first = groups[0]?.config
+  const namespaceOf = (group: FileGroup) => group.config?.config.namespace
+  const assumeEmpty = groups.flatMap(({ config }) => config?.config.assumeEmpty ?? [])
+  const config = first && { ...first, config: { ...first.config, assumeEmpty } }
+  if (cliOptions.namespace !== undefined || new Set(groups.map(namespaceOf)).size < 2) return { config }
+  const entries = groups.flatMap(group => {
+    const namespace = namespaceOf(group)
+    return namespace === undefined ? [] : group.files.map(({ uri }) => [resolvePath(uri), namespace] as const)
+  })
+  return {
+    config: config && { ...config, config: { ...config.config, namespace: undefined } },
+    namespacesByFile: new Map(entries),
+  }
 }
 
 /**

@@ -4,6 +4,7 @@ import { SDEWAN_GROUP } from '../../api/bucket-permission.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import type { ApiRequest, ParsedRequest, Request, RequestProblem } from '../../api/request.ts'
 import { runSync, type Task } from '../../base/task.ts'
+import { hasAuditPolicy } from '../../features/query/answers.ts'
 import { type CommandAnswers, moveAuditToSentRequests } from '../../features/query/command-answers.ts'
 import { explainRequest } from '../../features/query/explain.ts'
 import { findLogScope } from '../../features/query/log-scope.ts'
@@ -109,14 +110,27 @@ function openRequestLog(source: string, context: RequestContext, { snapshot, opt
   return new RequestLog(source, { ...context, findScope, guardedGroup })
 }
 
-/** Answers the requests of an entry with each group's files. `run` executes the queries. */
+/**
+ * Answers the requests of an entry. Each audit policy answers with the settings of its own configuration, and all other kinds
+ * answer once, for all files together. `run` executes the queries.
+ */
 export function answerEntry(
   { requests, main }: LogEntry,
-  groups: readonly OpenGroup[],
+  { chosen, together }: { chosen: readonly OpenGroup[]; together: OpenGroup },
   run: (task: Task<Explanation[]>) => Explanation[] = runSync,
 ): CommandAnswers<Explanation> {
+  const explainIn = ({ snapshot, options, target }: OpenGroup, request: Request) =>
+    run(explainRequest(request, snapshot, { ...options, target }))
+  const isAudit = ({ kind }: Explanation) => kind === 'audit-policy'
   const explain = (request: Request) =>
-    groups.flatMap(({ snapshot, options, target }) => run(explainRequest(request, snapshot, { ...options, target })))
+    chosen.length === 1
+      ? explainIn(together, request)
+      : [
+          ...explainIn(together, request).filter(explanation => !isAudit(explanation)),
+          ...chosen
+            .filter(({ snapshot }) => hasAuditPolicy(snapshot))
+            .flatMap(group => explainIn(group, request).filter(isAudit)),
+        ]
   return moveAuditToSentRequests(
     requests.map(request => ({ request, explanations: explain(request) })),
     main,

@@ -172,6 +172,7 @@ function createListQuestion<R extends Entry, Default>(
   const analyzer = analyzerById('rbac')
   const server = resolveServerSettings(settings)
   return {
+    type: 'list',
     analyzer,
     participants,
     openObject: settings.openObject,

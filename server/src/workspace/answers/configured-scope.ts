@@ -18,9 +18,8 @@ import type { QueryContext } from './context.ts'
 /** A list names the configured targets. Any answer names the other targets that have an account or pod which these lack. */
 export function* describeConfiguredScope<T>(
   context: QueryContext<T>,
-  options: ExplainOptions,
 ): Task<Pick<AnswerProvenance, 'notes' | 'configuredTargets'>> {
-  const { snapshot, query, selection } = context
+  const { snapshot, query, selection, options } = context
   const configuredTargets = listAskedTargetNames(snapshot)
   if (configuredTargets.length === 0 || options.target !== undefined) return { notes: [] }
   const askedTargets = selection.clusters.flatMap(({ targets }) => targets)
@@ -29,10 +28,10 @@ export function* describeConfiguredScope<T>(
   const missing = query.participants.filter(
     participant => participant.name !== undefined && canBeNamedAfterRelease(participant) && !isProvided(participant),
   )
-  const otherTargets = missing.length > 0 ? yield* findOtherTargets(context, missing, options) : []
+  const otherTargets = missing.length > 0 ? yield* findOtherTargets(context, missing) : []
   if (otherTargets.length > 0) return { configuredTargets, notes: [formatOtherTargets(otherTargets, missing, options)] }
   const listNote = `This list is about ${formatConfiguredTargets(configuredTargets)}. For another target, ${options.isForEditor ? SELECT_TARGET : 'add --target'}`
-  return { configuredTargets, notes: query.request ? [] : [listNote] }
+  return { configuredTargets, notes: query.type === 'list' ? [listNote] : [] }
 }
 
 const SELECT_TARGET = 'select it in the status bar'
@@ -53,9 +52,8 @@ const hasName = (target: Target, participant: Participant): boolean => findMatch
 
 /** Only this search builds the discovered targets for a query. */
 function* findOtherTargets<T>(
-  { snapshot, query: { analyzer } }: QueryContext<T>,
+  { snapshot, options, query: { analyzer } }: QueryContext<T>,
   participants: readonly Participant[],
-  options: ExplainOptions,
 ): Task<string[]> {
   const { clusters } = yield* selectTargets(
     snapshot.withDefinitions(undefined),

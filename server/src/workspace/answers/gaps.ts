@@ -5,7 +5,6 @@
 
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import type { Participant } from '../../analyzers/contract/reads.ts'
-import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
@@ -28,9 +27,10 @@ import { findBuildErrors } from '../target-selection/relevance.ts'
 import { findMissing } from '../target-selection/rendered-charts.ts'
 import { describeUnknownChange, readObjectName } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
+import { isFinalValue, readConnection, type SnapshotQuery, toSelectionQuery } from './context.ts'
 import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
-import { type ClusterQuery, type Condition, isDefinite, type Row } from './rows.ts'
+import { type Condition, isDefinite, type Row } from './rows.ts'
 
 const listChangedObjects = memoizeByObject(({ sources }: JoinedTargets) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
@@ -71,15 +71,6 @@ const isUnrelatedNamespace = (object: KubernetesObject, { request, participants 
   request !== undefined &&
   participants.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
 
-interface GapQuery<T>
-  extends Pick<ClusterQuery<T>, 'decidingObjects'>,
-    Omit<QueryWithOutcome, 'analyzer' | 'connection'> {
-  analyzer: { id: AnalyzerId }
-  isFinal?(value: T): boolean
-  isObserved?: ((value: T) => boolean) | undefined
-  connectionOf?(value: T): ConnectionOutcome | undefined
-}
-
 /**
  * Returns the "depends on" conditions for missing information that can affect a row: sources that could not be read
  * (gaps), and objects that were changed in an unknown way, as by an unsupported patch.
@@ -87,16 +78,15 @@ interface GapQuery<T>
 export function findGapConditions<T>(
   { cluster, value, values }: Omit<Row<T>, 'name'>,
   { failed, isComplete, unsearched }: TargetSelection,
-  gapQuery: GapQuery<T>,
+  gapQuery: SnapshotQuery<T>,
 ): Condition[] {
   if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
-  const { request, isFinal, decidingObjects } = gapQuery
   const query = withOutcome(gapQuery, value)
-  const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
-  const listDecidingObjects = () => values.flatMap(decidingObjects)
+  const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, query.request))
+  const listDecidingObjects = () => values.flatMap(gapQuery.decidingObjects)
   // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
   // object can.
-  if (isFinal?.(value)) {
+  if (isFinalValue(gapQuery, value)) {
     const conditions = describeUnreadSources(uncertainObjects.length > 0 ? listDecidingObjects() : [], [], [])
     return conditions.map(condition => ({ ...condition, keepsVerdict: true }))
   }
@@ -109,15 +99,16 @@ export function findGapConditions<T>(
   return condition ? [withLeaning(condition, cluster, query)] : []
 }
 
-function withOutcome<T>({ analyzer, participants, request, connectionOf }: GapQuery<T>, value: T): QueryWithOutcome {
-  const connection = connectionOf?.(value)
+function withOutcome<T>(query: SnapshotQuery<T>, value: T): QueryWithOutcome {
+  const { analyzer, participants, request } = toSelectionQuery(query)
+  const connection = readConnection(query, value)
   const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
-  return { analyzer: analyzer.id, participants: participantsInCluster, request, connection }
+  return { analyzer, participants: participantsInCluster, request, connection }
 }
 
 /** Finds the gaps that are assumed to be empty, and that could change a row if they are not. */
-export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: GapQuery<T>): Gap[] {
-  if (query.isFinal?.(value)) return []
+export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: SnapshotQuery<T>): Gap[] {
+  if (isFinalValue(query, value)) return []
   const gaps = findRelevantGaps(
     cluster.targets,
     listPolicyKinds(query.analyzer.id),
@@ -128,10 +119,10 @@ export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: GapQuery<T
 }
 
 /** Returns the assumption of a definite RBAC denial: a chart or repository binds no account of another namespace. */
-export function describeIgnoredGaps<T>(rows: readonly Row<T>[], query: GapQuery<T>): string[] {
+export function describeIgnoredGaps<T>(rows: readonly Row<T>[], query: SnapshotQuery<T>): string[] {
   if (query.analyzer.id !== 'rbac' || query.isObserved || !rows.every(isDefinite)) return []
   const ignoredGaps = rows
-    .filter(({ value }) => !query.isFinal?.(value))
+    .filter(({ value }) => !isFinalValue(query, value))
     .flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps))
     .filter(mayAddObjects)
     .filter(({ scope }) => !scope.accounts && canScopeHold(scope, { kinds: ['ClusterRoleBinding'] }))

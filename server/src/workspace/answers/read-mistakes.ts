@@ -11,7 +11,7 @@ import type { Query } from '../target-selection/query.ts'
 import { createBindingTest, createReadTest } from '../target-selection/relevance.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { appliedObjects, type Target } from '../targets/target.ts'
-import type { QueryContext } from './context.ts'
+import { isFinalValue, type QueryContext, toSelectionQuery } from './context.ts'
 import type { Row } from './rows.ts'
 
 /** Lists the errors that can concern a row, starting with those of the objects that it certainly reads. */
@@ -22,16 +22,16 @@ export function listReadMistakes<T>({ query, admittedIn }: QueryContext<T>, { cl
   const listMistakesIn = (objects: readonly KubernetesObject[]) =>
     mistakes.filter(mistake => objects.some(object => isSameObject(object, mistake.object)))
   // RBAC only adds, so no other object can take a permission away.
-  if (query.isFinal?.(value)) return listMistakesIn(query.decidingObjects(value))
+  if (isFinalValue(query, value)) return listMistakesIn(query.decidingObjects(value))
   const { targets } = cluster
-  const selectionQuery = { ...query, analyzer: query.analyzer.id }
+  const selectionQuery = toSelectionQuery(query)
   const isRbac = query.analyzer.id === 'rbac'
   const isRead = createReadTest(targets, selectionQuery)
   const mayBeRead = isRbac ? createNameTest(targets, selectionQuery) : createNamespaceTest(targets, selectionQuery)
   return [
     ...mistakes.filter(({ object }) => targets.some(target => isRead(object, target))),
     // A rejected role is evaluated as an empty one, so the denial can be about it.
-    ...listMistakesIn((isRbac && query.denyingObjects?.(value)) || []),
+    ...listMistakesIn(query.type === 'api' ? query.denyingObjects(value) : []),
     ...mistakes.filter(mistake => canHideWhomItIsFor(mistake, isRbac) && mayBeRead(mistake.object)),
   ]
 }

@@ -5,7 +5,7 @@ import type { ValuesLayer } from '../../helm/model/types.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { joinPath, resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -108,9 +108,9 @@ function findValuesFile(
   const file = baseFolder === undefined ? undefined : project.fileAt(joinPath(baseFolder, path))
   if (file) return [file]
   // A URL, a glob or a variable can stand for a file that exists.
-  const canBeIgnored = baseFolder !== undefined && !/:\/\/|[*?[$]/.test(path)
+  const canBeIgnored = baseFolder !== undefined && !/:\/\/|[*?[$]/.test(path) && !hasPlaceholder(path)
   if (canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles')) return []
-  const isPattern = baseFolder !== undefined && /[*?[{$]/.test(path)
+  const isPattern = baseFolder !== undefined && (/[*?[{$]/.test(path) || hasPlaceholder(path))
   return [{ writtenPath, candidates: isPattern ? listMatchingFiles(baseFolder, path, project) : [] }]
 }
 

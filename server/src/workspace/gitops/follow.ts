@@ -113,7 +113,7 @@ export function* followApplications(start: Applied, tools: Tools, reuse: Reuse):
 }
 
 const identifyApplication = ({ cluster, optional = '', application }: PendingApplication): string =>
-  `${cluster} ${optional} ${application.title}`
+  `${cluster} ${optional} ${application.title} ${application.selector ?? ''}`
 
 const createContext = ({ tools, reuse, objectsByTitle }: Search, pending: PendingApplication): Context => ({
   ...tools,

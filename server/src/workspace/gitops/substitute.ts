@@ -54,13 +54,13 @@ interface Usage {
 const DEFAULT = /^:?[-=](.*)$/s
 
 /**
- * Replaces each "${name}" as Flux does, and "$$" with "$". An unset variable is empty if all variables are known
- * (`isComplete`), and otherwise becomes its default or a placeholder. `usage.length` is the remaining character budget.
+ * Replaces each "${name}" as Flux does, and "$$" with "$". An unset variable becomes its default, or else a
+ * placeholder: since kustomize-controller 1.9, Flux refuses it, and before that it was empty. `usage.length` is the remaining character budget.
  */
 function substituteText(text: string, variables: Variables | undefined, usage: Usage): string {
   return text.replace(VARIABLE, (_, name: string | undefined, modifier: string) => {
     if (name === undefined) return '$'
-    const knownValue = variables?.values.get(name) ?? (variables?.isComplete ? '' : undefined)
+    const knownValue = variables?.values.get(name) ?? (variables?.isComplete && DEFAULT.test(modifier) ? '' : undefined)
     const takesDefault = variables !== undefined && knownValue === undefined && DEFAULT.test(modifier)
     if (takesDefault) usage.defaulted.add(name)
     const value = knownValue ?? (takesDefault ? '' : PLACEHOLDER)

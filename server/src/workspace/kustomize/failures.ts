@@ -75,7 +75,15 @@ export function findBuildFailures(kustomization: Kustomization, project: Project
       ? findFailedOperation(resources, folder, () => evaluatesAllFields(parents, project))
       : undefined) ??
     findDuplicateObject(resources, kustomization)
-  return rejection ? [toGap(folder, rejection)] : []
+  return rejection ? [toGap(folder, rejection)] : findInvalidPatch(mergePatches)
+}
+
+/** The gap has no mistake of its own, because `check` already reports the syntax error in the patch's file. */
+function findInvalidPatch(patches: readonly Patch[]): Gap[] {
+  const { object } = patches.find(({ root, object }) => !root && object.document.problems.length > 0) ?? {}
+  if (!object || object.document.template) return []
+  const source = `the patch ${formatFolderTitle(resolvePath(object.uri))}, which is invalid YAML`
+  return [createGapForSource(source, { type: 'failure', isInvalidKustomization: true }, WITHOUT_OBJECTS)]
 }
 
 /** Like `findBuildFailures`, for the patches that a HelmRelease in the file `path` applies to its chart's objects. */
@@ -227,7 +235,7 @@ export function findKustomizationSyntaxError({ folder, object }: Kustomization, 
   const source = `${place}, which is invalid YAML (${problem.message})`
   const mistake = { type: 'syntax', description: problem.message, source: { object, span: problem } } as const
   return {
-    ...createGapForSource(source, { type: 'failure', mistake }, IN_ALL_NAMESPACES),
+    ...createGapForSource(source, { type: 'failure', mistake, isInvalidKustomization: true }, IN_ALL_NAMESPACES),
     id: `invalid ${folder} ${problem.message}`,
   }
 }

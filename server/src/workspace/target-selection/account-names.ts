@@ -63,7 +63,15 @@ export function findMeantUser(
 
 /** Returns the namespaces of these accounts, or only the query's namespace if it is among them. */
 function listCandidateNamespaces(accounts: readonly DeclaredParticipant[], queryNamespace: string): string[] {
-  const namespaces = accounts.map(({ namespace }) => namespace || queryNamespace).filter(name => !hasPlaceholder(name))
+  // An account without a namespace is meant for the one that all its bindings name, unless the query names one.
+  const bound = accounts.filter(({ isBound }) => isBound)
+  const isPlacedByBindings =
+    queryNamespace === 'default' &&
+    new Set(bound.map(({ namespace }) => namespace)).size === 1 &&
+    bound[0]?.namespace !== ''
+  const namespaces = accounts
+    .map(({ namespace }) => namespace || (isPlacedByBindings && bound[0]?.namespace) || queryNamespace)
+    .filter(name => !hasPlaceholder(name))
   return namespaces.includes(queryNamespace) ? [queryNamespace] : [...new Set(namespaces)]
 }
 

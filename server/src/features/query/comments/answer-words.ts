@@ -1,4 +1,5 @@
 import type { ExplanationDraft } from '../../../analyzers/contract/explanation.ts'
+import { hasRejectedDriver } from '../../../api/answer-notes.ts'
 import type { Explanation, VerdictWord } from '../../../api/explanation.ts'
 import { chooseVerdictWord } from '../verdict.ts'
 
@@ -17,6 +18,8 @@ export function toExpectedWord({
   word,
   outcome,
 }: Pick<Explanation, 'word'> & Partial<Pick<Explanation, 'outcome'>>): string {
+  // Without its CSIDriver, a pod can wait for an attacher that does not exist.
+  if (word === 'Can be mounted' && outcome && hasRejectedDriver({ outcome })) return WORD_OF_VERDICT.Depends
   if (word !== 'Logged' && word !== 'Not logged') return WORD_OF_VERDICT[word]
   return outcome && 'level' in outcome ? outcome.level : 'None'
 }

@@ -41,9 +41,11 @@ export function* describeUnmetExpectation(
   const unread = [
     ...shown.sentences.slice(1).flatMap(({ text, topic }) => (topic === 'unread' ? text : [])),
     ...(gaps ? [draft.gapCondition?.remedy?.text ?? (yield* answer.findNameScope()).adviseOn(gaps)] : []),
+    ...(draft.remedy ? [draft.remedy.text] : []),
   ]
   // If the files give the expected answer, the cause is what was not read.
-  const isOnlyUncertain = shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
+  const isOnlyUncertain =
+    !draft.mistakes && shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
   const sentences = isOnlyUncertain ? [verdict, ...unread] : [verdict, reason, ...nameNotes, ...unread]
   const places = reasons.flatMap(({ step }, index) => {
     const place = step && placeOf(step)

@@ -1,0 +1,32 @@
+/** Makes a row uncertain if something outside of its objects can change it: another source, an installer, or the network plugin. */
+
+import { mapTask, type Task } from '../../../base/task.ts'
+import type { QueryContext } from '../context.ts'
+import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
+import { findCiliumModes } from './cilium-modes.ts'
+import { findUnreadInstallers } from './installers.ts'
+import { findOutsideGaps } from './outside-gaps.ts'
+import { findRejectedBuilds } from './rejected-builds.ts'
+
+type FindDoubts = <T>(context: QueryContext<T>, row: Row<T>) => Task<Condition[]>
+
+/** A selected target is evaluated without the others, and with the values that the user has passed. */
+const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findUnreadInstallers, findOutsideGaps]
+
+export const withDoubts = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
+  mapTask(rows, function* (row) {
+    return context.selection.isEmpty ? row : { ...row, conditions: yield* listConditions(context, row) }
+  })
+
+/** A definite row gets the first doubt. A rejected build also replaces the unknown changes that it causes. */
+function* listConditions<T>(context: QueryContext<T>, row: Row<T>): Task<readonly Condition[]> {
+  const [rejection] = yield* findRejectedBuilds(context, row)
+  if (rejection)
+    return [...row.conditions.filter(({ holdsIf }) => holdsIf), { ...rejection, keepsVerdict: hasVerdict(row) }]
+  if (!isDefinite(row)) return row.conditions
+  for (const findDoubts of [findCiliumModes, ...(context.selection.selected.length > 0 ? [] : OF_UNSELECTED_ROWS)]) {
+    const conditions = yield* findDoubts(context, row)
+    if (conditions.length > 0) return conditions
+  }
+  return []
+}

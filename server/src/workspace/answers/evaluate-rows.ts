@@ -1,0 +1,50 @@
+/** Evaluates a query in the clusters that were selected for it. */
+
+import { mapTask, type Task } from '../../base/task.ts'
+import type { JoinedTargets } from '../target-selection/joined-targets.ts'
+import type { QueryContext } from './context.ts'
+import { findGapConditions } from './gaps.ts'
+import { withoutChartMessage } from './required-values.ts'
+import { type Condition, nameClusters, type Row } from './rows.ts'
+import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
+
+/** Names each cluster of the selection. */
+export function nameRows<T>({ snapshot, selection, readings }: QueryContext<T>): string[] {
+  const clusters = selection.clusters.filter(cluster => readings.get(cluster)?.name === undefined)
+  const names = nameClusters({ ...selection, clusters }, snapshot)
+  return selection.clusters.map(cluster => readings.get(cluster)?.name ?? names[clusters.indexOf(cluster)] ?? '')
+}
+
+/** Evaluates each cluster, and adds the conditions for its unrendered templates and its gaps. */
+export function evaluateRows<T>(context: QueryContext<T>, clusters: readonly JoinedTargets[]): Task<Row<T>[]> {
+  const { selection, query, options } = context
+  const names = nameRows(context)
+  return mapTask(clusters, function* (cluster) {
+    const row = { name: names[selection.clusters.indexOf(cluster)] ?? '', ...(yield* context.ask(cluster)) }
+    const templateConditions = yield* findTemplateConditions(context, row)
+    const conditions = [...row.conditions, ...templateConditions, ...findGapConditions(row, selection, query)]
+    return {
+      ...row,
+      conditions: options.isForEditor && query.type !== 'list' ? conditions.map(withoutChartMessage) : conditions,
+    }
+  })
+}
+
+/**
+ * Returns a condition if a row depends on the "if" branches of an unrendered template, such as Jinja. The row was
+ * computed with all branches present, so this evaluates the query again with all of them removed.
+ */
+function* findTemplateConditions<T>(context: QueryContext<T>, row: Row<T>): Task<Condition[]> {
+  const { snapshot, query, admittedIn, ask } = context
+  const reduced = withoutConditions(admittedIn(row.cluster).accepted, snapshot)
+  // Answers about volume mounts report templates themselves.
+  if (!reduced || query.analyzer.id === 'csi-driver') return []
+  const { value } = yield* ask(row.cluster, reduced.cluster)
+  // Comparing all branches with no branches is not enough: one branch can isolate a pod while another allows the
+  // connection.
+  const canBranchesInteract =
+    query.analyzer.id === 'network-policy' &&
+    reduced.branches > 1 &&
+    query.decidingObjects(row.value).some(({ outer }) => reduced.changed.has(outer))
+  return canBranchesInteract || !query.isSame(value, row.value) ? [WITH_CONDITIONS] : []
+}

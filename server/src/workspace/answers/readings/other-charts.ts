@@ -1,0 +1,102 @@
+/** No file says which charts share a namespace, so the policies of other charts are tried at the ends of a connection. */
+
+import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
+import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { completedTask, concatTask, mapTask, type Task } from '../../../base/task.ts'
+import { CLUSTER_DNS } from '../../../request/line/well-known-ends.ts'
+import { type ChartTarget, toReleaseOptions } from '../../charts/chart-target.ts'
+import { relativePath } from '../../files/paths.ts'
+import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from '../../target-selection/contents.ts'
+import { addTarget } from '../../target-selection/joined-targets.ts'
+import {
+  describeEnd,
+  hasNoWorkloads,
+  listNetworkPolicies,
+  listPeerNamespaces,
+  listWrittenNamespaces,
+} from '../../target-selection/policies.ts'
+import { inOtherNamespace } from '../../target-selection/releases.ts'
+import { mentionsNetworkPolicy } from '../../target-selection/rendered-charts.ts'
+import { identifyInCluster } from '../../targets/conflicts.ts'
+import { isEntryPoint, type Target } from '../../targets/target.ts'
+import type { QueryContext } from '../context.ts'
+import { listEndNamespaces } from '../ends.ts'
+import type { Row } from '../rows.ts'
+import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
+import { extendRowName, type Guess, type Reading } from './reading.ts'
+import { listValuesVariantsOf } from './values-files.ts'
+
+/** Adds each chart that no row has, in the namespaces of the ends. A chart without workloads is also tried with its values files. */
+export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Task<Guess[]> {
+  const { snapshot, query, options } = context
+  const { targets } = row.cluster
+  // Flux and Argo CD say which charts they install.
+  if (targets.some(isEntryPoint)) return []
+  // A configuration's namespace is for all charts, unlike -n.
+  const configured = snapshot.settings.isNamespaceChosen ? undefined : options.namespace
+  const type = configured === undefined ? 'other target' : 'chart in the configured namespace'
+  const ofEnds = listEndNamespaces(targets, query.participants).filter(name => name !== CLUSTER_DNS.namespace)
+  const others = yield* renderOtherCharts(context)
+  const sources = others.length > 0 ? [...targets, ...(yield* snapshot.targets()).built, ...others] : []
+  const named = [...listWrittenNamespaces(sources), ...listPeerNamespaces(sources)]
+  const listNamespaces = ({ chart }: ChartTarget) => {
+    // If policies name a namespace after a chart, that is where it is.
+    const homes = named.filter(name => hasNameAsWords(name, chart.name))
+    return configured ? [configured] : ofEnds.filter(name => homes.length === 0 || homes.includes(name))
+  }
+  const add = (release: ChartTarget, additions: readonly string[]): Reading[] =>
+    fitsBeside(release, targets)
+      ? [{ type, title: additions.reduce(extendRowName, row.name), cluster: addTarget(snapshot, row.cluster, release) }]
+      : []
+  return yield* concatTask(others, function* (neighbor) {
+    const name = titleOfTarget(snapshot.nameOf(neighbor.path))
+    const variants = hasNoWorkloads(neighbor) ? yield* listValuesVariantsOf(context, neighbor) : []
+    const sources = [
+      ...(maySelectAnEnd(neighbor, row, context) ? [{ names: [name], deploy: () => completedTask(neighbor) }] : []),
+      ...variants.map(({ path, deploy }) => ({ names: [name, snapshot.nameOf(path)], deploy })),
+    ]
+    return sources.flatMap(({ names, deploy }) =>
+      listNamespaces(neighbor).map(
+        namespace =>
+          function* () {
+            return add(yield* (yield* deploy()).inNamespace(namespace), names)
+          },
+      ),
+    )
+  })
+}
+
+/** Renders the network policies of the charts that no row has, and whose namespace nothing states. */
+function* renderOtherCharts<T>({ snapshot, selection, query, options }: QueryContext<T>): Task<ChartTarget[]> {
+  const used = selection.clusters.flatMap(({ targets }) => targets.map(({ path }) => path))
+  const others = (yield* snapshot.targets()).charts.filter(
+    ({ path, chart, definition }) =>
+      !used.includes(path) &&
+      definition.namespace === undefined &&
+      used.some(usedPath => !isSamplePath(`${relativePath(usedPath, path)}/`)) &&
+      mentionsNetworkPolicy(chart),
+  )
+  return yield* mapTask(others, chart =>
+    chart.deploy({
+      ...inOtherNamespace(chart, query.participants, toReleaseOptions(options)),
+      onlyKinds: listPolicyKinds('network-policy'),
+    }),
+  )
+}
+
+/** Most charts only have policies for their own pods, and these need not be tried. */
+function maySelectAnEnd<T>(release: ChartTarget, { cluster }: Row<T>, { query }: QueryContext<T>): boolean {
+  const labels = query.participants.flatMap(end => describeEnd(end, cluster.targets).labels)
+  return listNetworkPolicies(release).some(
+    policy =>
+      findDeployedNamespace(policy, release) === ANYWHERE &&
+      (!requiresLabel(policy) || labels.some(each => canSelectLabels(policy, each))),
+  )
+}
+
+/** Helm refuses a release whose policy already exists, so that chart is not in this namespace. */
+function fitsBeside(release: ChartTarget, targets: readonly Target[]): boolean {
+  const taken = new Set(targets.flatMap(listNetworkPolicies).map(identifyInCluster))
+  const identities = listNetworkPolicies(release).map(identifyInCluster)
+  return identities.length > 0 && !identities.some(identity => identity !== undefined && taken.has(identity))
+}

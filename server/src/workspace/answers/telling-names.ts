@@ -1,0 +1,17 @@
+/** What names suggest. This only decides which doubts are raised, and never a verdict. */
+
+const SAMPLE_PATH =
+  /(?:^|[/._-])(?:examples?|samples?)(?:$|[/._-])|(?:^|\/)(?:ci|docs?|e2e|(?:unit)?tests?|testdata)\//i
+
+/** Whether a relative path says that no one installs the file as it is: ci/rbac.yaml, values.example.yaml. */
+export const isSamplePath = (path: string): boolean => SAMPLE_PATH.test(path)
+
+const ADD_ON_NAMESPACE =
+  /^(?:kube|openshift)-|-system$|ingress|traefik|gateway|monitoring|observability|prometheus|logging|cert-manager/
+
+/** Most policies admit the namespaces of a cluster's add-ons, and no application is installed there. */
+export const isAddOnNamespace = (name: string): boolean => ADD_ON_NAMESPACE.test(name)
+
+/** "prod-mail" and "env/mail.yaml" have the name "mail", and "gmail" does not. */
+export const hasNameAsWords = (text: string, name: string): boolean =>
+  `-${text}-`.replaceAll(/[/._]/g, '-').includes(`-${name.replaceAll(/[._]/g, '-')}-`)
