@@ -74,7 +74,11 @@ test('The explanation of each pair has the verdict of its row', async () => {
     for (const { request, type } of requests) {
       const result = await explain(request)
       const outcome = result && 'answers' in result ? result.answers[0]?.explanations[0]?.outcome : undefined
-      assert.equal(outcome && 'allowed' in outcome && outcome.allowed, type !== 'one-sided', request)
+      assert.equal(
+        outcome && 'allowed' in outcome && outcome.allowed,
+        type === 'depends' ? type : type !== 'one-sided',
+        request,
+      )
     }
   }
 })

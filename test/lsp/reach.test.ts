@@ -60,7 +60,7 @@ test("A workload's connections have the places of their rules, in all open files
 
 test('The picture of a page does not repeat its notes', async () => {
   const client = await startClient()
-  client.open(`${WORKLOADS}---\n${POLICY}  - from: [{ ipBlock: { cidr: 10.0.0.0/8 } }]\n`)
+  client.open(`${WORKLOADS}---\n${POLICY}  - from: [{ ipBlock: { cidr: 10.0.0.0/24 } }]\n`)
   const [alone, inPage] = [await ask(client), await ask(client, { nonce: 'once' })]
   assert.deepEqual(
     [alone.svg, inPage.svg, inPage.notes.join()].map(text => text.includes('Pods with unknown')),

@@ -123,7 +123,7 @@ const CASES: [title: string, documents: string[], answers: Answers][] = [
     [admin(1, egress(to('Accept', 'networks: [10.1.0.0/16]'), DENY_IPV4))],
     {
       'shop/web -> shop/db 80': true,
-      'shop/web -> kube-system/dns UDP 53': false,
+      'shop/web -> kube-system/dns UDP 53': "the pod's address",
       'shop/web -> [2001:db8::1] 80': true,
     },
   ],
@@ -212,9 +212,9 @@ describe('The answer under the policies of administrators', () => {
     assert.deepEqual(namesIn(admin(1, egress(to('Pass', 'nodes: {}'), to('Accept', 'nodes: {}')))), [])
   })
 
-  it('says that the unknown address of a pod is assumed to be in no range', () => {
+  it('says that the unknown address of a pod is assumed to be in no narrow range', () => {
     const { outcome } = answerTo(
-      withPods(admin(1, egress(to('Deny', 'networks: [10.0.0.0/8]')))),
+      withPods(admin(1, egress(to('Deny', 'networks: [10.0.0.0/24]')))),
       'shop/web -> lab/web 80',
     )
     assert.deepEqual([outcome.allowed, outcome.assumes], [true, ['ipBlock-pod-ip']])

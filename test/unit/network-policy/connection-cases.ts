@@ -36,10 +36,17 @@ export function answererOf({ manifestFiles }: CaseSet, folder: URL): (connection
   }
 }
 
-/** Every key of the table that is given; of byPolicies the entries that it names, on a denied side all of them. */
+/**
+ * Every key of the table that is given; of byPolicies the entries that it names, on a denied side all of them.
+ * With `dependsOn`, the verdict is uncertain, and `allowed` is that of the assumed case.
+ */
 export function assertOutcome(outcome: ConnectionOutcome, expect: ConnectionCase['expect'], about: string): void {
   const { allowed, egress, ingress, byPolicies, defaultAllow } = expect
-  assert.equal(outcome.allowed, allowed, about)
+  assert.equal(outcome.allowed, expect.dependsOn ? 'depends' : allowed, about)
+  if (expect.dependsOn) {
+    assert.deepEqual(outcome.dependsOn, expect.dependsOn, about)
+    assert.equal(outcome.egress === 'allowed' && outcome.ingress === 'allowed', allowed, about)
+  }
   if (egress !== undefined) assert.equal(outcome.egress, egress, about)
   if (ingress !== undefined) assert.equal(outcome.ingress, ingress, about)
   if (defaultAllow) assert.deepEqual([...outcome.defaultAllow].sort(), [...defaultAllow].sort(), about)

@@ -20,24 +20,23 @@ describe('There is one evaluator of connections', () => {
       .sort()
 
   it('one function decides which policies select a pod', () => {
-    assert.deepEqual(filesWith(/\b(?:selectsLabels|matchSelector)\([\w.]*policy\.podSelector/), [
+    assert.deepEqual(filesWith(/\b(?:selectsLabels|matchSelector|matchPodLabels)\([\w.]*policy\.podSelector/), [
       'evaluate/selection.ts',
     ])
     assert.deepEqual(filesWith(/\.candidates\(/), ['evaluate/selection.ts'])
   })
 
   it('one function decides whether a peer matches', () => {
-    assert.deepEqual(filesWith(/(?<!function )\bmatchSelector\(/), ['evaluate/peer.ts', 'evaluate/selection.ts'])
+    assert.deepEqual(filesWith(/(?<!function )\bmatchSelector\(/), ['evaluate/doubts.ts'])
+    assert.deepEqual(filesWith(/(?<!function )\bmatch(?:PodLabels|Namespace)\(/), [
+      'evaluate/peer.ts',
+      'evaluate/selection.ts',
+    ])
   })
 
   it('explain and reach compare no labels themselves, except to word a cause and to find the pods of a Service', () => {
     const own = filesWith(/\b(?:selectsLabels|meetsRequirement)\(/).filter(name => /^(?:explain|reach)\//.test(name))
-    assert.deepEqual(own, [
-      'explain/opposite-assumptions.ts',
-      'explain/peer-result.ts',
-      'explain/resolve-ends.ts',
-      'explain/trace/peer-words.ts',
-    ])
+    assert.deepEqual(own, ['explain/peer-result.ts', 'explain/resolve-ends.ts', 'explain/trace/peer-words.ts'])
   })
 })
 

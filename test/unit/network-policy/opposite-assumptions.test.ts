@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
-import { explain } from '../../../server/src/index.ts'
+import { explain, reach } from '../../../server/src/index.ts'
 import { notesOf } from '../../support/sentences.ts'
 
 const pod = (namespace: string, name: string) =>
@@ -16,111 +14,130 @@ const ciliumPolicy = (spec: string) =>
 
 const REQUEST = 'shop/web -> db/postgres 5432'
 
+const filesOf = (objects: readonly string[]) => [
+  { uri: 'a.yaml', text: [pod('shop', 'web'), pod('db', 'postgres'), ...objects].join('\n---\n') },
+]
+
 function ask(objects: readonly string[], request = REQUEST) {
-  const text = [pod('shop', 'web'), pod('db', 'postgres'), ...objects].join('\n---\n')
-  const [answer] = explain([{ uri: 'a.yaml', text }], request)
+  const [answer] = explain(filesOf(objects), request)
   assert(answer)
   return answer
 }
 
-const listOpposites = (objects: readonly string[], request?: string) =>
-  notesOf(ask(objects, request)).filter(note => note.startsWith('With '))
+/** Asserts the verdict of `explain`, and that `reach` is uncertain exactly if `explain` is. */
+function assertVerdict(objects: readonly string[], word: string) {
+  assert.equal(ask(objects).word, word)
+  const { ends, matrix, verdicts } = reach(filesOf(objects))
+  const [from = -1, to = -1] = ['shop/web', 'db/postgres'].map(title => ends.findIndex(end => end.title === title))
+  const isUncertain = verdicts[matrix[from]?.[to] ?? -1]?.allowed === 'depends'
+  assert.equal(isUncertain, ask(objects, 'shop/web -> db/postgres').word === 'Depends')
+}
+
+const egressTo = (block: string, ports = '[]') =>
+  policy('shop', `policyTypes: [Egress], egress: [{ to: [{ ipBlock: { ${block} } }], ports: ${ports} }]`)
 
 describe('a plugin that matches pods against ipBlocks', () => {
-  const LINE = 'With a plugin that matches pods against ipBlocks: allowed'
-  const egressTo = (block: string, ports = '[]') =>
-    policy('shop', `policyTypes: [Egress], egress: [{ to: [{ ipBlock: { ${block} } }], ports: ${ports} }]`)
+  const LINE = 'It is allowed if the network plugin matches pods against ipBlocks'
   const TO_EVERY_ADDRESS = egressTo('cidr: 0.0.0.0/0')
 
-  it('has one line instead of the assumption, and the verdict stays', () => {
-    const answer = ask([TO_EVERY_ADDRESS])
-    assert.deepEqual([answer.word, notesOf(answer)], ['Denied', [LINE]])
+  it.each([
+    ['the block has every address', [TO_EVERY_ADDRESS]],
+    [
+      'both sides have every address',
+      [TO_EVERY_ADDRESS, policy('db', 'ingress: [{ from: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }]')],
+    ],
+    ['only the metadata service is excluded', [egressTo('cidr: 0.0.0.0/0, except: [169.254.169.254/32]')]],
+  ])('makes the verdict uncertain if %s', (_, objects) => {
+    assertVerdict(objects, 'Depends')
+    assert(notesOf(ask(objects)).includes(LINE))
   })
 
-  it('has a line of its own on the command line', () => {
-    const explanations = [ask([TO_EVERY_ADDRESS])]
-    const request = { from: { type: 'pod', podName: 'web' }, to: { type: 'pod', podName: 'postgres' } } as const
-    assert(explanationFormats.text({ request, explanations }, { color: false }).split('\n').includes(`${LINE}.`))
-  })
-
-  it('allows it if both sides have every address', () => {
-    const fromEveryAddress = policy('db', 'ingress: [{ from: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }]')
-    assert.deepEqual(listOpposites([TO_EVERY_ADDRESS, fromEveryAddress]), [LINE])
-  })
-
-  it('allows it if only the metadata service is excluded', () => {
-    assert.deepEqual(listOpposites([egressTo('cidr: 0.0.0.0/0, except: [169.254.169.254/32]')]), [LINE])
+  it('also needs the address if the block may lack the pod', () => {
+    assert(notesOf(ask([egressTo('cidr: 10.0.0.0/8')])).includes(`${LINE}, and the pod's address is in 10.0.0.0/8`))
   })
 
   it('names the ports if the request has none', () => {
-    const objects = [egressTo('cidr: 0.0.0.0/0', '[{ port: 443 }]')]
-    assert.deepEqual(listOpposites(objects, 'shop/web -> db/postgres'), [`${LINE} on TCP 443`])
+    const answer = ask([egressTo('cidr: 0.0.0.0/0', '[{ port: 443 }]')], 'shop/web -> db/postgres')
+    assert(notesOf(answer).includes(LINE.replace('allowed', 'allowed on TCP 443')))
   })
 
   it.each([
     ['private ranges are excluded', [egressTo('cidr: 0.0.0.0/0, except: [10.0.0.0/8]')]],
-    ['the range may lack the pod', [egressTo('cidr: 10.0.0.0/8')]],
+    ['the block is public', [egressTo('cidr: 8.0.0.0/8')]],
+    ['the block is too small for a pod network', [egressTo('cidr: 10.0.5.0/24')]],
+    ['the block is the range of Services', [egressTo('cidr: 10.96.0.0/12')]],
     ['the rule is for another port', [egressTo('cidr: 0.0.0.0/0', '[{ port: 443 }]')]],
     ['the other side denies it', [TO_EVERY_ADDRESS, policy('db', 'ingress: []')]],
     ['the plugin is Cilium', [TO_EVERY_ADDRESS, ciliumPolicy('ingress: [{ fromEntities: [all] }]')]],
-  ])('has no line if %s', (_, objects) => {
-    assert.equal(ask(objects).word, 'Denied')
-    assert.deepEqual(listOpposites(objects), [])
-  })
+  ])('changes nothing if %s', (_, objects) => assertVerdict(objects, 'Denied'))
 })
 
 describe('a label on a namespace that no file has', () => {
-  const line = (labels: string, verdict = 'allowed') =>
-    `With the ${labels} on namespace shop: ${verdict} (shop is not in these files)`
   const ingressFrom = (selector: string, rest = '') =>
     policy('db', `ingress: [{ from: [{ namespaceSelector: { ${selector} }, ${rest} }] }]`)
   const FROM_TEAM = ingressFrom('matchLabels: { team: front }')
   const CILIUM_TEAM = '[{ fromEndpoints: [{ matchLabels: { io.cilium.k8s.namespace.labels.team: front } }] }]'
 
-  it('has one line, and the verdict stays', () => {
-    const answer = ask([ingressFrom('matchLabels: { team: front }', 'podSelector: { matchLabels: { app: web } }')])
-    assert.deepEqual([answer.word, notesOf(answer)], ['Denied', [line('label team=front')]])
+  it.each([
+    ['allowed if namespace shop has team=front', FROM_TEAM],
+    ['allowed if namespace shop has name=shop', ingressFrom('matchLabels: { name: shop }')],
+    [
+      'allowed if namespace shop has team=a, a label "tier"',
+      ingressFrom('matchExpressions: [{ key: team, operator: In, values: [a, b] }, { key: tier, operator: Exists }]'),
+    ],
+    [
+      'allowed if namespace shop has no team=a',
+      ingressFrom('matchExpressions: [{ key: team, operator: NotIn, values: [a] }]'),
+    ],
+    ['allowed if namespace shop has team=front', ciliumPolicy(`ingress: ${CILIUM_TEAM}`)],
+    [
+      'denied if namespace shop has team=front',
+      ciliumPolicy(`ingress: [{ fromEntities: [all] }], ingressDeny: ${CILIUM_TEAM}`),
+    ],
+  ])('makes the verdict uncertain: %s', (condition, object) => {
+    assertVerdict([object], 'Depends')
+    assert(ask([object]).sentences.some(({ text }) => text === `It is ${condition}`))
   })
 
   it('is only assumed to be missing', () => {
     const answerText = JSON.stringify(ask([FROM_TEAM]))
     assert.match(answerText, /the namespace is assumed to have no label/)
-    assert.doesNotMatch(answerText, /has no label/)
-  })
-
-  it('comes with the other labels that the selector wants', () => {
-    const selector = 'matchExpressions: [{ key: team, operator: In, values: [a, b] }, { key: tier, operator: Exists }]'
-    assert.deepEqual(listOpposites([ingressFrom(selector)]), [line('labels team=a and tier')])
-  })
-
-  it('counts for Cilium', () => {
-    assert.deepEqual(listOpposites([ciliumPolicy(`ingress: ${CILIUM_TEAM}`)]), [line('label team=front')])
-  })
-
-  it('is one of a limited number that are tried', () => {
-    const peers = Array.from(
-      { length: INPUT_LIMITS.alternatives + 2 },
-      (_, i) => `{ namespaceSelector: { matchLabels: { team: t${i} } } }`,
-    )
-    const answer = ask([policy('db', `ingress: [{ from: [${peers}] }]`), policy('shop', 'policyTypes: [Egress]')])
-    assert(notesOf(answer).includes('Not tried: 2 more of the labels that a namespace may have'))
-  })
-
-  it('can deny', () => {
-    const objects = [ciliumPolicy(`ingress: [{ fromEntities: [all] }], ingressDeny: ${CILIUM_TEAM}`)]
-    assert.deepEqual(listOpposites(objects), [line('label team=front', 'denied')])
+    assert.doesNotMatch(answerText, /has no label \\"/)
   })
 
   it.each([
     ['the Namespace is in the files', [FROM_TEAM, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }']],
     ['it is the name', [ingressFrom('matchLabels: { kubernetes.io/metadata.name: ops, team: front }')]],
+    ['the label "name" has another name', [ingressFrom('matchLabels: { name: monitoring }')]],
     [
       'the pod does not match',
       [ingressFrom('matchLabels: { team: front }', 'podSelector: { matchLabels: { app: api } }')],
     ],
     ['the other side denies it', [FROM_TEAM, policy('shop', 'policyTypes: [Egress]')]],
-  ])('has no line if %s', (_, objects) => {
-    assert.equal(ask(objects).word, 'Denied')
-    assert.deepEqual(listOpposites(objects), [])
+  ])('changes nothing if %s', (_, objects) => assertVerdict(objects, 'Denied'))
+
+  it('changes nothing for the namespace "other"', () => {
+    assert.equal(ask([FROM_TEAM], 'other/(app=web) -> db/postgres 5432').word, 'Denied')
+  })
+})
+
+describe('the address of a host with a private name', () => {
+  it.each([
+    ['Depends', 'cidr: 10.0.0.0/8'],
+    ['Depends', 'cidr: 0.0.0.0/0, except: [10.0.0.0/8]'],
+    ['Allowed', 'cidr: 0.0.0.0/0'],
+    ['Allowed', 'cidr: 0.0.0.0/0, except: [169.254.169.254/32]'],
+    ['Denied', 'cidr: 169.254.169.254/32'],
+  ])('gives %s for %s', (word, block) => {
+    assert.equal(ask([egressTo(block)], 'shop/web -> ledger.corp.internal 443').word, word)
+  })
+})
+
+describe('an address that may be that of a Service', () => {
+  it.each([
+    ['Depends', 'cidr: 10.96.0.0/12'],
+    ['Allowed', 'cidr: 10.100.4.0/24'],
+  ])('gives %s for %s', (word, block) => {
+    assert.equal(ask([egressTo(block)], 'shop/web -> 10.100.4.7 443').word, word)
   })
 })

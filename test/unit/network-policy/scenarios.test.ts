@@ -12,7 +12,6 @@ const sets: (CaseSet & { title: string; undefinedCases: ConnectionCase[] })[] = 
 const ASSUMES: Record<string, string> = {
   nodeLocal: 'node-local',
   loopback: 'loopback',
-  ipBlockPodIP: 'ipBlock-pod-ip',
   ipBlockServiceIP: 'service-ip',
 }
 
@@ -25,6 +24,8 @@ describe('connections of the scenarios', () => {
         const { outcome } = answer(one)
         const [cause = ''] = one.undefined ?? []
         if (cause === 'hostNetwork') assert.equal(outcome.allowed, 'depends', JSON.stringify(one))
+        else if (cause === 'ipBlockPodIP')
+          assertOutcome(outcome, { ...one.expect, dependsOn: ['whether an ipBlock matches pods'] }, JSON.stringify(one))
         else {
           assertOutcome(outcome, one.expect, JSON.stringify(one))
           assert(

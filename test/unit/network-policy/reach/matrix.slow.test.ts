@@ -13,7 +13,7 @@ function runs(set: ReadSet): void {
       if (!verdict) continue
       const about = JSON.stringify(one)
       const isUndefined = (one.undefined ?? []).some(cause => cause === 'hostNetwork')
-      assert.equal(allows(verdict, one), isUndefined ? 'depends' : one.expect.allowed, about)
+      assert.equal(allows(verdict, one), isUndefined || one.expect.dependsOn ? 'depends' : one.expect.allowed, about)
       const told = [...rulesOn(found, verdict, one), ...policiesOn(found, verdict)]
       for (const wanted of deciding(one)) assert(told.includes(wanted), `${wanted}: ${about}`)
     }

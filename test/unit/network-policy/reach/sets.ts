@@ -13,7 +13,22 @@ const SCENARIOS = new URL('../../../cases/network-policy/scenarios/', import.met
 
 export function reachabilitySets(): ReadSet[] {
   const files = readdirSync(new URL('cases/', REACHABILITY))
-  return files.map(file => withTexts(read(new URL(`cases/${file}`, REACHABILITY)), REACHABILITY))
+  return files.map(file => withPluginDoubts(withTexts(read(new URL(`cases/${file}`, REACHABILITY)), REACHABILITY)))
+}
+
+/** Kubernetes' own test expects that an ipBlock of the pod x/a matches a pod. With Cilium's default options, it does not. */
+function withPluginDoubts(set: ReadSet): ReadSet {
+  const isByIpBlock = ({ from, expect }: ConnectionCase) =>
+    set.id === 'k8s-e2e-cidr-egress' &&
+    expect.allowed &&
+    from.type === 'pod' &&
+    from.namespace === 'x' &&
+    from.podName === 'a'
+  const dependsOn = ['whether an ipBlock matches pods']
+  return {
+    ...set,
+    cases: set.cases.map(one => (isByIpBlock(one) ? { ...one, expect: { ...one.expect, dependsOn } } : one)),
+  }
 }
 
 export const scenarioSets = (): ReadSet[] =>

@@ -21,6 +21,8 @@ interface EndpointBase {
   requestName?: string
   /** The possible locations, if they are known more precisely than `locationsOfEndpoint` would infer. */
   locations?: readonly Location[]
+  /** Assumptions about this end count as unknown facts; see doubts.ts. */
+  isDoubted?: boolean
 }
 
 export interface PodEndpoint extends Labeled, EndpointBase {
@@ -72,6 +74,8 @@ export interface AddressEndpoint extends EndpointBase {
   unknown?: boolean
   /** The DNS name that the request gives for it; false if no name resolves to it. */
   hostName?: string | false
+  /** The host is in a domain for private networks, such as .internal. */
+  hasPrivateName?: boolean
   /** The files show that a node has this address. */
   isNode?: boolean
   isApiServer?: boolean

@@ -3,22 +3,24 @@ import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { type Cidr, containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
-import { allHold, anyHolds, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../contract/truth.ts'
+import {
+  allHold,
+  anyHolds,
+  dependsOnTemplate,
+  FILLED_IN,
+  hasConditions,
+  holdsOnlyIf,
+  type Truth,
+} from '../../contract/truth.ts'
 import { ACCOUNT_KEY, isDroppedByCilium } from '../model/cilium/labels.ts'
 import type { PolicyApi } from '../model/kinds.ts'
 import type { IPBlock, NetworkPolicyRule, Peer, PeerTarget } from '../model/model.ts'
 import { isApiServer, isOnlyApiServiceIp } from './api-server.ts'
 import { type Lookups, matchDomain } from './domains.ts'
-import {
-  addressesOfEndpoint,
-  type Endpoint,
-  isSameAddress,
-  labeledNamespaceOfPod,
-  type PodEndpoint,
-} from './endpoint.ts'
+import { doubtAddressInBlock, doubtPodInBlock, matchNamespace, matchPodLabels } from './doubts.ts'
+import { addressesOfEndpoint, type Endpoint, isSameAddress, type PodEndpoint } from './endpoint.ts'
 import { isNodeEndpoint, matchEntity, matchLocations, WORLD } from './locations.ts'
 import { containsPublicAddresses } from './public-addresses.ts'
-import { matchSelector } from './selector.ts'
 
 export interface PeerContext {
   /** The namespace of the policy. */
@@ -86,9 +88,9 @@ function matchPods(peer: Peer, end: Endpoint, { namespace, isTemplate = false, a
   const { podSelector, namespaceSelector } = peer
   if (!podSelector && !namespaceSelector) return isTemplate && peer.incomplete && [FILLED_IN]
   if (!isSelectablePod(end, api) || (!namespaceSelector && end.namespace !== namespace)) return false
-  const hasLabels = !podSelector || matchSelector(podSelector, withLabelsForApi(end, api), isTemplate)
+  const hasLabels = !podSelector || matchPodLabels(podSelector, withLabelsForApi(end, api), isTemplate)
   if (hasLabels === false || !namespaceSelector) return hasLabels
-  return allHold([matchSelector(namespaceSelector, labeledNamespaceOfPod(end), isTemplate), hasLabels])
+  return allHold([matchNamespace(namespaceSelector, end, isTemplate), hasLabels])
 }
 
 function matchTarget(peerTarget: PeerTarget, end: Endpoint, { lookups }: PeerContext): Truth {
@@ -113,8 +115,17 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
   // The address of a name is taken to be IPv4.
   const isName = api === 'cilium' && end.type === 'address' && !!end.hostName
   if (isOutside === false || (isName && parseIpBlock(block).cidr?.family === 6)) return false
-  const matches = matchBlock(block, end, isTemplate && block.incomplete)
+  const matches = doubtBlock(matchBlock(block, end, isTemplate && block.incomplete), block, end, api)
   return isOutside === true ? matches : allHold([isOutside, matches])
+}
+
+/** Adds the conditions of a doubted end to an ipBlock's definite result. */
+function doubtBlock(matches: Truth, block: IPBlock, end: Endpoint, api: PolicyApi | undefined): Truth {
+  const parsed = end.isDoubted && parseValidParts(block)
+  if (!parsed || hasConditions(matches)) return matches
+  return end.type === 'pod'
+    ? doubtPodInBlock(matches, parsed, end, api === 'admin')
+    : doubtAddressInBlock(matches, parsed, end)
 }
 
 /**
@@ -144,12 +155,14 @@ function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth
  * and if it depends on which public address that is.
  */
 export function matchHostName(block: IPBlock, end: Endpoint): boolean | undefined {
+  const parsed = end.type === 'address' && end.hostName ? parseValidParts(block) : undefined
+  return parsed && containsPublicAddresses(parsed.cidr, parsed.except)
+}
+
+/** Returns undefined for an invalid cidr, and leaves out invalid exceptions. */
+export function parseValidParts(block: IPBlock): { cidr: Cidr; except: Cidr[] } | undefined {
   const { cidr, except } = parseIpBlock(block)
-  if (!cidr || end.type !== 'address' || !end.hostName) return undefined
-  return containsPublicAddresses(
-    cidr,
-    except.flatMap(range => range ?? []),
-  )
+  return cidr && { cidr, except: except.flatMap(range => range ?? []) }
 }
 
 /**

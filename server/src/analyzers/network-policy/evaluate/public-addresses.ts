@@ -33,3 +33,7 @@ export const THE_INTERNET: AddressEndpoint = {
 }
 
 export const isTheInternet = (end: Endpoint): boolean => end.type === 'address' && end.isInternet === true
+
+/** Checks for the reserved and customary private domains (RFC 6762, appendix G, and RFC 8375). */
+export const isPrivateName = (host: string): boolean =>
+  /\.(?:internal|local|localdomain|intranet|private|corp|home|lan|home\.arpa)$/.test(host)

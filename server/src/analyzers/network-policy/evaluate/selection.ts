@@ -12,11 +12,11 @@ import {
 import { isolatesDirection } from '../model/defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model/model.ts'
 import type { Lookups } from './domains.ts'
-import { type Endpoint, labeledNamespaceOfPod, type PodEndpoint } from './endpoint.ts'
+import { matchNamespace, matchPodLabels } from './doubts.ts'
+import type { Endpoint, PodEndpoint } from './endpoint.ts'
 import { isNodeEndpoint } from './locations.ts'
 import { isSelectablePod, type PeerContext, withLabelsForApi } from './peer.ts'
 import { dnsLookupsOfPolicy, type IndexedPolicy, type PolicyIndex } from './policies.ts'
-import { matchSelector } from './selector.ts'
 
 /** The policies of the source decide about egress, and those of the destination about ingress. */
 export type TrafficSide = 'egress' | 'ingress'
@@ -92,10 +92,10 @@ export function appliesToDirection({ policy, api, hasOpenTypes }: IndexedPolicy,
  */
 export function matchPolicySelector({ policy, api, namespace, isTemplate }: IndexedPolicy, pod: PodEndpoint): Truth {
   const hasLabels =
-    isSelectablePod(pod, api) && matchSelector(policy.podSelector, withLabelsForApi(pod, api), isTemplate)
+    isSelectablePod(pod, api) && matchPodLabels(policy.podSelector, withLabelsForApi(pod, api), isTemplate)
   if (hasLabels === false) return false
   const { namespaceSelector, when = true } = policy.extension ?? {}
-  const isThere = !namespaceSelector || matchSelector(namespaceSelector, labeledNamespaceOfPod(pod), isTemplate)
+  const isThere = !namespaceSelector || matchNamespace(namespaceSelector, pod, isTemplate)
   return allHold([hasLabels, isThere, when, !hasPlaceholder(namespace) || dependsOnTemplate(true)])
 }
 

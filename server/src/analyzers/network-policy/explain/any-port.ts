@@ -18,7 +18,7 @@ import {
 } from '../evaluate/port-set.ts'
 import { decideInternetGroups } from './internet.ts'
 import { type EvaluatedConnection, evaluateResolvedConnection } from './outcome.ts'
-import { type AdjustPod, resolveDestination, resolveEndpoints } from './resolve-ends.ts'
+import { type AdjustEnd, resolveDestination, resolveEndpoints } from './resolve-ends.ts'
 import type { ResolvedConnection } from './side-result.ts'
 
 type Ports = PortSet<unknown>
@@ -40,7 +40,7 @@ export function evaluateAnyPort(
   request: Connection,
   evaluator: Evaluator,
   cluster: ManifestIndex,
-  adjustPod?: AdjustPod,
+  adjustEnd?: AdjustEnd,
 ): EvaluatedConnection {
   const { end, isService, service } = resolveDestination(request, cluster)
   const protocolPorts = EVERY_PORT.filter(({ protocol }) => protocol === (request.protocol ?? protocol))
@@ -49,7 +49,7 @@ export function evaluateAnyPort(
   const declaredPorts = intersectPorts(protocolPorts, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
   // The ports of a Service that no file has are unknown, so the answer is about those of its pods.
   const resolveAt = (protocol: Required<Connection>['protocol'], port: number) => {
-    const resolved = resolveEndpoints({ ...request, protocol, port }, cluster, adjustPod)
+    const resolved = resolveEndpoints({ ...request, protocol, port }, cluster, adjustEnd)
     const { to } = resolved
     return isService && !service && to.type === 'pod' ? { ...resolved, to: { ...to, targetPort: undefined } } : resolved
   }

@@ -28,7 +28,6 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestIndex): Ass
     ...(restsOnCilium(side) ? (['cilium-defaults'] as const) : []),
     ...(restsOnClusterName(side) ? (['cilium-cluster-name'] as const) : []),
     ...(restsOnPublicAddress(side) ? (['public-address'] as const) : []),
-    ...(side.restsOnDnsLabel ? (['dns-label'] as const) : []),
     ...(side.restsOnDnsPort ? (['dns-port'] as const) : []),
     ...(restsOnMesh(side) ? (['ambient-mesh'] as const) : []),
   ]

@@ -7,21 +7,19 @@ import { flatMapTask } from '../../../base/task.ts'
 import { listAnd, listOr, shortenList } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatEnd } from '../../../request/line/connection.ts'
+import { withDoubts } from '../evaluate/doubts.ts'
+import { type DoubtedConnection, doubtAssumptions } from './opposite-assumptions.ts'
 import type { EvaluatedConnection } from './outcome.ts'
-import type { AdjustPod } from './resolve-ends.ts'
+import type { AdjustEnd } from './resolve-ends.ts'
 import { listSelectedConnections, readSelector } from './selected-ends.ts'
 import type { ReadConnection } from './service-port.ts'
 
 type Side = 'from' | 'to'
 
-export type Evaluate = (connection: Connection, adjustPod?: AdjustPod) => EvaluatedConnection
+export type Evaluate = (connection: Connection, adjustEnd?: AdjustEnd) => EvaluatedConnection
 
 /** The reading that the answer shows, with what the others add to it. */
-export interface ComparedReadings extends ReadConnection {
-  evaluated: EvaluatedConnection
-  /** Empty if all readings agree. `on` follows "depends on", and `holdsIf` is the case that is shown. */
-  doubts: { on: string; holdsIf: string }[]
-}
+export type ComparedReadings = ReadConnection & DoubtedConnection
 
 export const readAllowed = ({ evaluated, doubts }: ComparedReadings): boolean | 'depends' =>
   doubts.length > 0 ? 'depends' : evaluated.outcome.allowed
@@ -40,9 +38,10 @@ export function* compareWorkloads(
   cluster: ManifestIndex,
 ): Task<ComparedReadings> {
   const readings = yield* flatMapTask(listSelectedConnections(placed, cluster), ({ connection, notes }) => {
-    const evaluated = evaluate(connection)
-    const allNotes = [...notes, ...describeLookedUpName(connection, evaluated)]
-    return [{ connection, evaluated, notes: allNotes, doubts: listPortDoubts(connection, evaluated) }]
+    const doubted = doubtAssumptions(evaluate(connection), () => evaluate(connection, withDoubts))
+    const { evaluated, doubts } = doubted
+    const allNotes = [...doubted.notes, ...notes, ...describeLookedUpName(connection, evaluated)]
+    return [{ connection, evaluated, notes: allNotes, doubts: [...doubts, ...listPortDoubts(connection, evaluated)] }]
   })
   const shown = readings.find(reading => readAllowed(reading) !== true) ?? (readings[0] as ComparedReadings)
   const selectorSides = (['from', 'to'] as const).filter(side => readSelector(placed[side]))

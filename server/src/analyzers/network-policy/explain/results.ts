@@ -149,6 +149,4 @@ export interface SideResult {
   rejected: IndexedPolicy[]
   /** Set for egress if the connection's verdict relies on the assumed port of the DNS pods. */
   restsOnDnsPort?: boolean
-  /** Set for egress if the verdict relies on a label that the DNS pods only have in some installations. */
-  restsOnDnsLabel?: boolean
 }

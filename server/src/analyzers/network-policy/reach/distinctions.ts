@@ -54,7 +54,7 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
       const isNode = hostNetwork && index.adminAndCiliumPolicies.length > 0
       const distinguishingTitle =
         (isNode || workload?.mayUseHostNetwork || openKeys.some(key => selectorValuesByKey.has(key))) && pod.title
-      const flags = [portsKnown, hostNetwork, incomplete]
+      const flags = [portsKnown, hostNetwork, incomplete, pod.isDoubted, pod.isDnsPortAssumed]
       return JSON.stringify([
         namespace || [...pod.namespaceLabels],
         labelsOf(pod),

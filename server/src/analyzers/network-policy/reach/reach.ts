@@ -3,9 +3,14 @@ import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../contract/reach.ts'
+import { hasConditions } from '../../contract/truth.ts'
 import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
+import { withDoubts } from '../evaluate/doubts.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import { matchPeers } from '../evaluate/peer.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import { opensPort } from '../evaluate/ports.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { findPodDistinctions } from './distinctions.ts'
 import { listIndexedPolicies, listKnownEnds } from './known-ends.ts'
@@ -35,10 +40,13 @@ export function* computeNetworkReach(
   scope: ReachScope,
 ): Task<ReachDraft> {
   const { index } = evaluator
-  const knownEnds = yield* listKnownEnds(listIndexedPolicies(index, policyNamespaces), cluster)
+  const policies = listIndexedPolicies(index, policyNamespaces)
+  const knownEnds = yield* listKnownEnds(policies, cluster)
   const { members, placeholders } = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
-  const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))]
+  const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))].map(
+    pod => addDoubts(pod, policies),
+  )
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const memberClasses = podClasses.slice(0, members.length)
   const columnCount = members.length + new Set(podClasses).size - new Set(memberClasses).size
@@ -75,6 +83,19 @@ export function* computeNetworkReach(
     notes: knownEnds.isComplete ? [] : [INCOMPLETE_NOTE],
     leftOut: requestedCount - inScopeCount,
   }
+}
+
+/**
+ * As in `explain`, assumptions about a workload can make its verdicts uncertain. For the cluster DNS, that is only worth
+ * a line if a lookup is affected. The other pods stand for a selector, and have exactly its labels.
+ */
+function addDoubts(pod: PodEndpoint, policies: readonly IndexedPolicy[]): PodEndpoint {
+  const doubted = withDoubts(pod)
+  const mayAllowLookup = (indexed: IndexedPolicy) =>
+    indexed.policy.egress.some(
+      rule => opensPort(rule, 'UDP', 53, pod) && hasConditions(matchPeers(rule, doubted, indexed)),
+    )
+  return pod.workload || (pod.isDnsPortAssumed && policies.some(mayAllowLookup)) ? doubted : pod
 }
 
 /** Lists the verdicts between a class of pods and each of the other classes, in both directions. */

@@ -4,7 +4,8 @@ import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { ReachDraft } from '../../contract/reach.ts'
 import { hasConditions, holdsAsWritten } from '../../contract/truth.ts'
 import { type Reason, truthOfReason, uncertainPorts } from '../evaluate/decision.ts'
-import { hasAllIpv4 } from '../evaluate/peer.ts'
+import { mayContainPods } from '../evaluate/doubts.ts'
+import { parseValidParts } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { EVERY_PORT, hasEveryPort, type PortSet, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
@@ -106,8 +107,13 @@ function addAllowRules(tables: Tables, direction: TrafficSide, indexed: IndexedP
   }
 }
 
+/** A block that can contain the pod network makes verdicts uncertain. For the others, an assumption is stated. */
 const dependsOnPodAddress = ({ peers }: NetworkPolicyRule, { api }: IndexedPolicy): boolean =>
-  api !== 'cilium' && peers.some(({ ipBlock }) => ipBlock && !(api === 'admin' && hasAllIpv4(ipBlock)))
+  api !== 'cilium' &&
+  peers.some(({ ipBlock }) => {
+    const block = ipBlock && parseValidParts(ipBlock)
+    return block !== undefined && !mayContainPods(block)
+  })
 
 /**
  * Converts an egress or ingress decision to an interned form that refers to policies and rules by their index in

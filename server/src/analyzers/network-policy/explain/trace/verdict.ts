@@ -6,7 +6,6 @@ import type { Reason } from '../../../contract/explanation.ts'
 import { formatConditions } from '../../../contract/truth.ts'
 import { leadWithUnknownNames, type UnknownName, withUnknownNames } from '../../../shared/unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
-import type { OppositeVerdicts } from '../opposite-assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
@@ -65,7 +64,6 @@ interface UnknownEnds {
 export function describeConnectionVerdict(
   { evaluated, conditions: caseConditions }: ShownCase,
   { unknown: unknownEnds, meant: suggestedRequest, decides }: UnknownEnds,
-  opposites: OppositeVerdicts,
   cluster: ManifestIndex,
 ): Reason {
   const { resolvedConnection, egress, ingress, ports } = evaluated
@@ -78,7 +76,7 @@ export function describeConnectionVerdict(
   const likelyVerdict = mainSide.verdict === 'depends' ? mainSide.likely : mainSide.verdict
   const formatLikelyVerdict = () =>
     likelyVerdict === 'denied'
-      ? decidingSides.flatMap(side => formatDenial(side, resolvedConnection, opposites))
+      ? decidingSides.flatMap(side => formatDenial(side, resolvedConnection))
       : [formatAllowed(decidingSides)]
   const [text = '', ...details] = isUndecidable ? [formatUnread(mainSide)] : formatLikelyVerdict()
   const sideConditions =
@@ -91,7 +89,7 @@ export function describeConnectionVerdict(
     assumptionsOfSide(side, cluster)
       // Every answer about Cilium has this one, so it is listed with the target's assumptions.
       .filter(assumption => assumption !== 'cilium-defaults')
-      .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
+      .filter(assumption => evaluated.outcome.assumes.includes(assumption))
       .filter(assumption => assumption !== 'node-local' || side.why !== 'node-local' || !isAboutNode)
       .map(assumption => formatAssumption(assumption, side)),
   )
@@ -102,7 +100,6 @@ export function describeConnectionVerdict(
       ...(isUndecidable ? [] : decidingSides.flatMap(listSideNotes)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
-      ...[opposites.ipBlocks, opposites.namespaceLabels, opposites.untried].filter(line => line !== undefined),
       ...new Set(assumptionNotes.map(capitalize)),
     ],
     conditions,
@@ -191,33 +188,25 @@ function formatAdmittedPeer(sides: readonly SideResult[]): string {
 
 /** The sentence that says why a side denies the connection; undefined if it does not. */
 export const describeDenialCause = (side: SideResult, resolvedConnection: ResolvedConnection): string | undefined =>
-  side.verdict === 'denied' ? formatDenial(side, resolvedConnection, {})[0] : undefined
+  side.verdict === 'denied' ? formatDenial(side, resolvedConnection)[0] : undefined
 
 /**
  * Explains a denial. The first sentence names the deny rule, a misspelled podSelector, the closest rule or the isolating
  * policies. The last can name a policy that misses the pod by one label.
  */
-function formatDenial(
-  sideResult: SideResult,
-  resolvedRequest: ResolvedConnection,
-  opposites: OppositeVerdicts,
-): string[] {
+function formatDenial(sideResult: SideResult, resolvedRequest: ResolvedConnection): string[] {
   const { side, ruling: denyRule } = sideResult
   if (denyRule) return [`${capitalize(side)} ${formatRuling(denyRule)}`]
   const misspelledPolicy = findMisspelledCause(sideResult)
   if (misspelledPolicy) return [describeMisspelledCause(misspelledPolicy)]
-  return [...formatIsolation(sideResult, resolvedRequest, opposites), ...describeMissingLabel(sideResult)]
+  return [...formatIsolation(sideResult, resolvedRequest), ...describeMissingLabel(sideResult)]
 }
 
 /**
  * Says that no rule of the isolating policies allows a connection, or what the closest rule allows instead. A second sentence
- * can say why the nearest peer fails, unless `opposites` already does.
+ * can say why the nearest peer fails.
  */
-function formatIsolation(
-  sideResult: SideResult,
-  resolvedRequest: ResolvedConnection,
-  opposites: OppositeVerdicts,
-): string[] {
+function formatIsolation(sideResult: SideResult, resolvedRequest: ResolvedConnection): string[] {
   const { side, selectedEnd, otherEnd: peerEndpoint } = sideResult
   const closestRule = findClosestNetworkRule(sideResult)
   const policies = listDenyingPolicies(sideResult)
@@ -241,11 +230,10 @@ function formatIsolation(
   const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closestRule.policy.indexed)}`
   if (peerMatches !== false) return [`${title} ${describePortMismatch(closestRule.evaluation, resolvedRequest)}`]
   const nearMissPeer = closestRule.nearPeer
-  const isRepeated = nearMissPeer?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'
   return [
     `${title} allows ${ports.length > 0 ? formatRequestedPort(resolvedRequest.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
-    ...(nearMissPeer && !isRepeated
+    ...(nearMissPeer
       ? [`Peer ${nearMissPeer.peer.index + 1}: ${formatPeerMatchPhrase(nearMissPeer, peerEndpoint)}`]
       : []),
   ]
