@@ -70,7 +70,7 @@ const CASES: [string, string | RegExp][] = [
   ],
   ['User alice cannot list pods in the namespace shop: Unknown user', 'list pods in shop · alice'],
   ['web -> 10.0.0.5 ICMP', /leaves ICMP undefined/],
-  ['shop/web -> http://api:8081/path', 'shop/web → api.shop.svc TCP 8081'],
+  ['shop/web -> http://api:8081/path', 'shop/web → api.shop.svc TCP 8081 /path'],
   ['web -> http://api', 'web → tcp://api:80'],
   ['web → tcp://api:80', 'web → tcp://api:80'],
   ['delete pods \\\r\n  -n shop --as=al\\\nice', 'delete pods in shop · alice'],
@@ -82,7 +82,7 @@ const CASES: [string, string | RegExp][] = [
     /Write "kilns.example.com --subresource=finalizers"/,
   ],
   ['list lamps.v1.example.com -n shop --as alice', 'list lamps.example.com in shop · alice'],
-  ['web -> https://example.com/a?b', 'web → example.com TCP 443'],
+  ['web -> https://example.com/a?b', 'web → example.com TCP 443 /a?b'],
   ['web -> postgres://user@[2001:db8::7]:5432/db', 'web → 2001:db8::7 TCP 5432'],
   ['web -> http://api:99999', /not a port number/],
   [

@@ -52,10 +52,13 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
  * NAMESPACE/POD, NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods
  * with these labels. The parentheses are optional, and so is the namespace of a pod or of labels. Labels in parentheses
  * can also replace NAMESPACE. The destination and its port can also be a URL.
- * A port can also be a name.
+ * A port can also be a name. An HTTP method and a path can come with the port or the URL.
  */
 export function parseConnectionLine(words: readonly Word[]): { requests: [WrittenConnection] } | Rejected {
-  const [from, arrow, to, ...portWords] = words
+  const [from, arrow, ...rest] = words
+  const method = rest.find(({ text }) => HTTP_METHOD.test(text))
+  const pathWord = rest.find(({ text }, i) => i > 0 && text.startsWith('/'))
+  const [to, ...portWords] = rest.filter(word => word !== method && word !== pathWord)
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
   }
@@ -69,8 +72,16 @@ export function parseConnectionLine(words: readonly Word[]): { requests: [Writte
         to,
         portWords.filter(({ text }) => !PORT_PREFIXES.has(text)),
       )
-  return 'problem' in connection ? connection : { requests: [connection] }
+  if ('problem' in connection) return connection
+  const path = pathWord?.text ?? URL_PATH.exec(to.text)?.[1] ?? (method && '/')
+  const http = path === undefined ? undefined : { ...(method && { method: method.text }), path }
+  return { requests: [{ ...connection, ...(http && { http }) }] }
 }
+
+const HTTP_METHOD = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/
+
+/** A client does not send the fragment. */
+const URL_PATH = /^https?:\/\/[^/?#]*(\/[^#]*)/i
 
 const parseEndOfLine = (word: Word): WrittenEnd | Rejected =>
   WELL_KNOWN_ENDS.get(word.text)?.end ? { type: 'well-known name', wellKnownName: word.text } : parseConnectionEnd(word)
@@ -315,16 +326,21 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 })
 
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
-export function formatConnection({ from, to, protocol, port, portName }: ConnectionRequest): string {
+export function formatConnection(connection: ConnectionRequest): string {
+  const { from, to, protocol, port, http } = connection
   // A Service without a namespace is written as a URL, because a bare name could be parsed as a workload.
   if (to.type === 'service' && to.namespace === undefined && !to.hasUnknownNamespace && (protocol ?? 'TCP') === 'TCP')
-    return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
-  return [formatEnd(from), '→', formatEnd(to), formatPortWords({ protocol, port, portName })].filter(Boolean).join(' ')
+    return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}${http ? ` ${formatHttp(http)}` : ''}`
+  return [formatEnd(from), '→', formatEnd(to), formatPortWords(connection)].filter(Boolean).join(' ')
 }
 
-/** "TCP 5432", "UDP", "metrics", or "" for any port. */
-export const formatPortWords = ({ protocol, port, portName }: Omit<ConnectionRequest, 'from' | 'to'>): string =>
-  portName ?? [protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
+/** "TCP 5432", "UDP", "metrics", "TCP 80 GET /menu", or "" for any port. */
+export const formatPortWords = ({ protocol, port, portName, http }: Omit<ConnectionRequest, 'from' | 'to'>): string =>
+  [...(portName ? [portName] : [protocol ?? (port && 'TCP'), port]), http && formatHttp(http)].filter(Boolean).join(' ')
+
+/** "GET /menu", or only the path. */
+export const formatHttp = ({ method, path }: { method?: string; path: string }): string =>
+  method ? `${method} ${path}` : path
 
 export function formatEnd(end: End): string {
   if (end.type === 'address') return end.ip
@@ -390,6 +406,10 @@ export const CONNECTION_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ['to', END],
   ['protocol', { what: 'TCP, UDP or SCTP', holds: value => value === 'TCP' || value === 'UDP' || value === 'SCTP' }],
   ['portName', { what: 'a string', holds: isText }],
+  [
+    'http',
+    { what: '{method, path}', holds: value => isRequestMapping(value) && isTextMap(value) && isText(value.path) },
+  ],
   ['port', { what: 'a number from 1 to 65535', holds: isPort }],
 ])
 

@@ -1,3 +1,4 @@
+import type { ConnectionRequest } from '../../../api/request.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
@@ -23,6 +24,8 @@ interface EndpointBase {
   locations?: readonly Location[]
   /** Assumptions about this end count as unknown facts; see doubts.ts. */
   isDoubted?: boolean
+  /** The HTTP request that the destination gets. Only `explain` sets it. */
+  http?: ConnectionRequest['http']
 }
 
 export interface PodEndpoint extends Labeled, EndpointBase {

@@ -179,8 +179,14 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
 }
 
 function portsKeyOf(end: Endpoint): string {
-  if (end.type === 'address') return 'address'
+  if (end.type === 'address') return JSON.stringify(['address', end.http])
   const { ports, portsKnown, incomplete, unknown, targetPort, title } = end
   const named = ports.flatMap(({ name, port, protocol }) => (name === '' ? [] : [name, port, protocol]))
-  return JSON.stringify([named, portsKnown, incomplete, (unknown || targetPort !== undefined) && [title, targetPort]])
+  return JSON.stringify([
+    named,
+    portsKnown,
+    incomplete,
+    end.http,
+    (unknown || targetPort !== undefined) && [title, targetPort],
+  ])
 }

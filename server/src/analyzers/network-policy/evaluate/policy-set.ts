@@ -100,7 +100,7 @@ function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly
   const hasNamedPorts = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
   const decisionCache = new Map<string, PolicyDecision>()
   return ({ end, portsKey }: NumberedEndpoint): PolicyDecision => {
-    const key = hasNamedPorts || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
+    const key = hasNamedPorts || end.http || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
     const cachedDecision = decisionCache.get(key)
     if (cachedDecision) return cachedDecision
     const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }

@@ -1,8 +1,9 @@
-import { dependsOnTemplate, FILLED_IN, type Truth } from '../../contract/truth.ts'
+import { allHold, dependsOnTemplate, FILLED_IN, type Truth } from '../../contract/truth.ts'
 import { HIGHEST, LOWEST, PROTOCOLS } from '../../shared/port-ranges.ts'
 import { protocolOfPort } from '../model/defaults.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model/model.ts'
 import type { Endpoint } from './endpoint.ts'
+import { matchHttpRules } from './http.ts'
 import { everyPort, includesPort, type PortRange, type Protocol } from './port-set.ts'
 
 /** Port ranges that may overlap, each with the condition under which it applies. */
@@ -22,6 +23,13 @@ export function portsOfRule(
 
 /** Resolves one item of `ports` to port ranges. A name is looked up in the destination's container ports. */
 export function resolvePolicyPort(item: PolicyPort, destination: Endpoint, isTemplate = false): ConditionalPorts {
+  const passesProxy = matchHttpRules(item.http, destination.http)
+  if (passesProxy === false) return []
+  if (passesProxy !== true)
+    return resolvePolicyPort({ ...item, http: undefined }, destination, isTemplate).map(range => ({
+      ...range,
+      reasons: [allHold([...range.reasons, passesProxy])],
+    }))
   if (item.isAnyProtocol)
     return PROTOCOLS.flatMap(protocol =>
       resolvePolicyPort({ ...item, protocol, isAnyProtocol: false }, destination, isTemplate),

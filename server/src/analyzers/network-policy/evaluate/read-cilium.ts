@@ -28,6 +28,7 @@ import {
 import { isClusterWide } from '../validate/cilium/analyze.ts'
 import { listAgentRejections, listSpecs, parseCiliumPort, SECTIONS } from '../validate/cilium/rejections.ts'
 import { listUnknownParts } from '../validate/cilium/unknown-parts.ts'
+import { readHttpRules } from './http.ts'
 
 type Context = Omit<RuleContext, 'isDeny'> & { unknownParts: readonly UnknownPart[] }
 
@@ -180,7 +181,9 @@ function readRules(
  * protocol on its port, and an unknown field can stand for any port.
  */
 function readPorts(groups: readonly StructReader[], unknownParts: readonly UnknownPart[]) {
-  const writtenPorts = groups.flatMap(group => group.structs('ports')).map(readPort)
+  const writtenPorts = groups
+    .flatMap(group => group.structs('ports').map(item => ({ item, http: readHttpRules(group) })))
+    .map(({ item, http }, index) => ({ ...readPort(item, index), ...(http.length > 0 && { http }) }))
   const portParts = unknownParts.filter(part =>
     groups.some(({ path }) => isPartInside(part, path) && part.path[path.length] !== 'rules'),
   )

@@ -1,6 +1,8 @@
 import type { Connection } from '../../../api/request.ts'
+import { formatHttp } from '../../../request/line/connection.ts'
 import { anyHolds } from '../../contract/truth.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
+import { matchHttpRules } from '../evaluate/http.ts'
 import { reasonsAtPort } from '../evaluate/port-set.ts'
 import { resolvePolicyPort } from '../evaluate/ports.ts'
 import { protocolOfPort } from '../model/defaults.ts'
@@ -16,7 +18,10 @@ export function explainPortMatch(
   destination: Endpoint,
   isTemplate = false,
 ): PortResult {
-  const cause = causeOf(port.isAnyProtocol ? { ...port, protocol: asked.protocol } : port, asked, destination)
+  const portCause = causeOf(port.isAnyProtocol ? { ...port, protocol: asked.protocol } : port, asked, destination)
+  const { http } = destination
+  const isFiltered = http && MATCHES.has(portCause.type) && matchHttpRules(port.http, http) === false
+  const cause: PortCause = isFiltered ? { type: 'http', request: formatHttp(http) } : portCause
   const matches = anyHolds(reasonsAtPort(resolvePolicyPort(port, destination, isTemplate), asked))
   return { port, matches, at: portPlace(port, cause), cause }
 }
@@ -61,6 +66,7 @@ const portNames = (ports: readonly { name: string }[]): string[] => [
 
 /** The value to change: the protocol, the end of a range that is too low, or else the port. */
 function portPlace({ path, port, protocol }: PolicyPort, cause: PortCause): PortResult['at'] {
+  if (cause.type === 'http') return [...path.slice(0, -2), 'rules', 'http']
   if (cause.type === 'protocol') return protocol === undefined ? path : [...path, 'protocol']
   if (cause.type === 'number' && (cause.missedBy ?? 0) > 0) return [...path, 'endPort']
   return port === undefined ? path : [...path, 'port']

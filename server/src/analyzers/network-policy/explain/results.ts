@@ -88,6 +88,8 @@ export type PortCause =
   | { type: 'other-protocol'; protocols: string[] }
   | { type: 'no-such-name'; known: string[] }
   | { type: 'names-unknown' }
+  /** The port matches, but none of its HTTP rules does. */
+  | { type: 'http'; request: string }
   /** Addresses have no named ports. */
   | { type: 'name-of-address' }
 

@@ -44,7 +44,9 @@ const titleOf = ({ namespace, name }: Service): string => formatNamespacedName(n
 export function resolveRequestedPort(written: ConnectionRequest, cluster: ManifestIndex): ReadConnection {
   const connection = withApiServicePort(withNamedPort(written, cluster), cluster)
   const isNameResolved = written.portName !== undefined && connection.portName === undefined
-  const nameNotes = isNameResolved ? [`The port ${written.portName} is ${formatPortWords(connection)}`] : []
+  const nameNotes = isNameResolved
+    ? [`The port ${written.portName} is ${formatPortWords({ ...connection, http: undefined })}`]
+    : []
   const resolved = resolveServicePort(connection, cluster) ?? {
     connection,
     notes: listServiceAssumptions(connection, cluster),

@@ -144,6 +144,16 @@ export interface PolicyPort {
   incomplete: boolean
   /** Matches all protocols. Only admin and Cilium policies can express this. */
   isAnyProtocol?: boolean
+  /** Cilium's HTTP rules for this port. A request must match one, unless the list is empty. */
+  http?: readonly HttpRule[]
+}
+
+/** `method` and `path` are regular expressions, and "" matches everything. */
+export interface HttpRule {
+  method: string
+  path: string
+  /** It also tests the host or headers, which a request cannot give. */
+  hasHeaders: boolean
 }
 
 export const rulesForDirection = (policy: NetworkPolicy, direction: Direction): NetworkPolicyRule[] =>

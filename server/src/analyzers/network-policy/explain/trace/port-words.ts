@@ -1,8 +1,8 @@
-import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { formatShortList, quoteIfNeeded } from '../../../shared/quoting.ts'
+import { displayText, hasPlaceholder } from '../../../../yaml/placeholder.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../../shared/quoting.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import { protocolOfPort } from '../../model/defaults.ts'
-import type { PolicyPort } from '../../model/model.ts'
+import type { HttpRule, PolicyPort } from '../../model/model.ts'
 import type { RequestedPort } from '../port-result.ts'
 import type { PortCause, PortResult } from '../results.ts'
 
@@ -42,12 +42,16 @@ export function formatPortCause(
     case 'no-such-name':
       if (hasPlaceholder(String(port.port))) return portText
       return `${portText}, but ${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
+    case 'http':
+      return `${portText} only for ${formatShortList((port.http ?? []).map(formatHttpRule), unquoted)}, not for ${cause.request}`
     case 'names-unknown':
       return `${portText}, but its number on ${destination.title} is unknown`
     case 'name-of-address':
       return `${portText}, but an address has no named ports`
   }
 }
+
+const formatHttpRule = ({ method, path }: HttpRule): string => displayText(`${method} ${path}`.trim())
 
 /** ": only the protocol differs", ": 1 above the range"; "" if the difference is greater. */
 function formatNearness(cause: PortCause): string {
@@ -64,5 +68,6 @@ const isJustMissed = (cause: PortCause): cause is PortCause & { missedBy: number
 
 /** The port that would match except for its protocol or the end of its range. */
 export const findNearestPort = (ports: readonly PortResult[]): PortResult | undefined =>
+  ports.find(({ cause }) => cause.type === 'http') ??
   ports.find(({ cause }) => cause.type === 'protocol' && cause.numberFits) ??
   ports.find(({ cause }) => isJustMissed(cause))

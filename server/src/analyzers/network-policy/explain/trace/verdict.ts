@@ -5,6 +5,7 @@ import { NODE } from '../../../../request/line/well-known-ends.ts'
 import type { Reason } from '../../../contract/explanation.ts'
 import { formatConditions } from '../../../contract/truth.ts'
 import { leadWithUnknownNames, type UnknownName, withUnknownNames } from '../../../shared/unknown-names.ts'
+import type { NetworkPolicyRule } from '../../model/model.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
@@ -112,14 +113,16 @@ export function describeConnectionVerdict(
 }
 
 /** Returns notes on a side's Pass rules, and on a matching rule whose layer 7 filters are not evaluated. */
-function listSideNotes({ side, passes, ruling, policies, verdict }: SideResult): string[] {
+function listSideNotes({ side, otherEnd, passes, ruling, policies, verdict }: SideResult): string[] {
   const passRules = passes.filter(pass => pass.evaluation !== ruling?.evaluation)
   const allowingRules = policies.flatMap(policy =>
     policy.allows === false
       ? []
       : policy.rules.flatMap(ruleResult => (ruleResult.matches === false ? [] : { policy, rule: ruleResult.rule })),
   )
-  const proxiedRule = verdict === 'denied' ? undefined : allowingRules.find(({ rule }) => rule.filters?.length)
+  const isUnevaluated = ({ filters = [], ports }: NetworkPolicyRule) =>
+    filters.some(path => !otherEnd.http || path.at(-1) !== 'rules' || !ports.some(({ http }) => http))
+  const proxiedRule = verdict === 'denied' ? undefined : allowingRules.find(({ rule }) => isUnevaluated(rule))
   return [
     ...passRules.map(pass => `${capitalize(side)} ${formatRuling(pass)}`),
     ...(proxiedRule

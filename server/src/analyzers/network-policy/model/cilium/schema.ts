@@ -145,7 +145,7 @@ const httpRequest = structSchema('A request must match all fields. {} matches ev
   headerMatches: listSchema('Headers that must have a specific value.', headerMatch),
 })
 
-/** These fields of toPorts configure a proxy. It filters requests, so they cannot change a connection's verdict. */
+/** These fields of toPorts configure a proxy. It filters requests, so they only change the verdict of a request with a path. */
 export const PROXY_FIELDS = {
   rules: structSchema('Sends the connections through a proxy, which only passes these requests.', {
     http: listSchema('The allowed HTTP requests. Needs "protocol: TCP".', httpRequest),
