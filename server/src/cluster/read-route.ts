@@ -5,7 +5,7 @@ import type { Backend, Route } from './workload.ts'
 
 const GATEWAY_GROUP = 'gateway.networking.k8s.io'
 const OPENSHIFT_ROUTE_VERSION = 'route.openshift.io/v1'
-const GATEWAY_ROUTES = ['HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute']
+const GATEWAY_KINDS = ['Gateway', 'HTTPRoute', 'GRPCRoute', 'TLSRoute', 'TCPRoute']
 
 /** How each version of Ingress specifies its backends. */
 const INGRESS_VERSIONS: Readonly<Record<string, IngressReader>> = {
@@ -22,19 +22,30 @@ interface IngressReader {
 /** A backend in the namespace of the route. */
 type NamedBackend = Pick<Backend, 'service' | 'port' | 'path'>
 
-/** undefined if it is not an Ingress, a Gateway API route or an OpenShift Route. */
+/** undefined if it is not an Ingress, a Gateway API route or an OpenShift Route. A Gateway is a route without backends. */
 export function readRoute(object: KubernetesObject): Route | undefined {
   const { kind = '', apiVersion = '' } = object
   const ingress =
     kind === 'Ingress' && Object.hasOwn(INGRESS_VERSIONS, apiVersion) ? INGRESS_VERSIONS[apiVersion] : undefined
-  const isGatewayRoute = GATEWAY_ROUTES.includes(kind) && apiVersion.startsWith(`${GATEWAY_GROUP}/`)
+  const isGatewayRoute = GATEWAY_KINDS.includes(kind) && apiVersion.startsWith(`${GATEWAY_GROUP}/`)
   const isOpenShiftRoute = kind === 'Route' && apiVersion === OPENSHIFT_ROUTE_VERSION
   if (!ingress && !isGatewayRoute && !isOpenShiftRoute) return undefined
   const reader = createReader(object.root, object.path)
   const { name, namespace: writtenNamespace, incomplete } = readObjectMeta(reader)
   const namespace = writtenNamespace || 'default'
   const spec = reader.struct('spec')
-  const route = { object, kind, name, namespace, incomplete, caller: 'controller' as const }
+  const className =
+    spec?.text(ingress ? 'ingressClassName' : 'gatewayClassName') ||
+    reader.struct('metadata')?.struct('annotations')?.text('kubernetes.io/ingress.class')
+  const route = {
+    object,
+    kind,
+    name,
+    namespace,
+    incomplete,
+    caller: 'controller' as const,
+    ...(className === 'cilium' && { isOfCilium: true }),
+  }
   if (!spec) return { ...route, gateways: [], backends: [] }
   if (isOpenShiftRoute) return { ...route, gateways: undefined, backends: openShiftBackends(spec, namespace) }
   return ingress

@@ -95,6 +95,8 @@ export interface Route {
   /** The namespaces of its Gateways; empty if there are none. undefined: not a Gateway API route. */
   gateways: readonly string[] | undefined
   backends: Backend[]
+  /** It is an Ingress or a Gateway of the class cilium, whose proxy is not a pod. */
+  isOfCilium?: boolean
   incomplete: boolean
 }
 

@@ -3,6 +3,11 @@
  * kube-apiserver.
  */
 
+import type { ConnectionRequest, End } from '../../../api/request.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
+import { isGapNamed } from '../../../cluster/gap.ts'
+import type { Route } from '../../../cluster/workload.ts'
+import { nameOfEnd, namespaceOfEnd, podLabelsOfEnd } from '../../../request/line/connection.ts'
 import { formatHost } from '../../../request/line/dns-names.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { NetworkPolicyRule, Peer } from '../model/model.ts'
@@ -14,10 +19,16 @@ import { CLUSTER_ENTITIES, INGRESS } from './locations.ts'
 export const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
 export const OWN_NODE: AddressEndpoint = { ...NODES, title: "the pod's node", locations: ['host'] }
 export const OTHER_NODES: AddressEndpoint = { ...NODES, title: 'other nodes', locations: ['remote-node'] }
+export const CILIUM_INGRESS: AddressEndpoint = {
+  type: 'address',
+  title: "Cilium's Ingress",
+  ip: undefined,
+  locations: INGRESS,
+}
 
 const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
   [API_SERVER_ENTITY, [API_SERVER]],
-  ['ingress', [{ type: 'address', title: "Cilium's Ingress", ip: undefined, locations: INGRESS }]],
+  ['ingress', [CILIUM_INGRESS]],
   ['host', [OWN_NODE]],
   ['remote-node', [OTHER_NODES]],
   ...[...CLUSTER_ENTITIES, 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),
@@ -50,3 +61,24 @@ const hostFor = (written: string, pattern: string) => ({
   // A request reads a name without a dot as a pod.
   ...(written.includes('.') && { requestName: formatHost({ type: 'host', host: displayText(written) }) }),
 })
+
+/**
+ * Finds the Gateways and Ingresses of Cilium that a source can mean. An Ingress often has the name of its backend, so
+ * an application of that name takes precedence, even if it is in no file,
+ * unless the request has the kind.
+ */
+export function findCiliumProxies(end: End, cluster: ManifestIndex): Route[] {
+  if (podLabelsOfEnd(end) || end.type === 'service') return []
+  const name = nameOfEnd(end)
+  const isNameTaken = ({ name, namespace, backends }: Route) =>
+    [...cluster.workloadsIn(namespace), ...cluster.servicesIn(namespace)].some(object => object.name === name) ||
+    backends.some(({ service }) => service.includes(name)) ||
+    cluster.gaps.some(gap => isGapNamed(gap, { name, namespace }))
+  const isMeant = (route: Route) => (end.type === 'workload' ? end.workload.kind === route.kind : !isNameTaken(route))
+  const isNamed = (route: Route) => route.name === name && route.namespace === (namespaceOfEnd(end) ?? route.namespace)
+  return cluster.routes.filter(route => route.isOfCilium && isNamed(route) && isMeant(route))
+}
+
+/** Whether a request shows that the network plugin is Cilium. */
+export const showsCilium = ({ from, usesCilium = false }: ConnectionRequest, cluster: ManifestIndex): boolean =>
+  usesCilium || findCiliumProxies(from, cluster).length > 0

@@ -5,6 +5,7 @@ import type { CheckContext, ExplainContext } from '../../contract/context.ts'
 import type { NetworkPolicy } from '../model/model.ts'
 import { readNetworkPolicy } from '../model/read.ts'
 import { createEvaluator, type Evaluator } from './evaluator.ts'
+import { showsCilium } from './named-ends.ts'
 import { indexPolicies, policiesByNamespace } from './policies.ts'
 
 /** Reads a policy without validating it. */
@@ -25,6 +26,6 @@ export function createEvaluatorForObjects(
   requests: readonly Request[] = [],
 ): Evaluator {
   const read = (object: KubernetesObject) => readNetworkPolicyObject(object, context)
-  const usesCilium = requests.some(request => 'from' in request && request.usesCilium)
+  const usesCilium = requests.some(request => 'from' in request && showsCilium(request, context.cluster))
   return createEvaluator(indexPolicies(policiesByNamespace(objects), read, context.cluster, usesCilium))
 }

@@ -20,6 +20,7 @@ import { NEVER_NAMESPACES, readPossibleNamespace } from '../../../request/line/d
 import { CLUSTER_DNS, WELL_KNOWN_ENDS } from '../../../request/line/well-known-ends.ts'
 import { formatNamespaceName } from '../../shared/quoting.ts'
 import { isClusterDnsName } from '../evaluate/dns-pod.ts'
+import { findCiliumProxies } from '../evaluate/named-ends.ts'
 import type { PolicyPlaces } from '../evaluate/policy-places.ts'
 import { formatLabels, isNodeEnd } from './resolve-ends.ts'
 import { readSelector } from './selected-ends.ts'
@@ -75,6 +76,7 @@ function listCandidateNamespaces(
       findNamespacesBySource(end, source, cluster) ??
       findCopyNextToSource(end, source, cluster) ??
       findKnownNamespaces(end, cluster) ??
+      (end === source ? findNamespacesOfProxies(end, cluster) : undefined) ??
       findNamespacesOfReleases(end, cluster, places) ??
       (hasOnlyExplicitNamespaces ? findNamespacesByLabels(end, places) : undefined),
   )
@@ -89,6 +91,11 @@ function listCandidateNamespaces(
   return knownNamespacesByEnd.map(
     (namespaces, i) => namespaces ?? [...new Set([...(likelyByEnd[i] ?? []), ...fallbacks])],
   )
+}
+
+function findNamespacesOfProxies(end: End, cluster: ManifestIndex): string[] | undefined {
+  const namespaces = new Set(findCiliumProxies(end, cluster).map(({ namespace }) => namespace))
+  return namespaces.size > 0 ? [...namespaces] : undefined
 }
 
 /**

@@ -7,6 +7,7 @@ import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { formatConditions, hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, formatRuleValues, quoteIfNeeded, quoteValue } from '../../../shared/quoting.ts'
 import { type Endpoint, findLabelsOfUnnamedNamespace } from '../../evaluate/endpoint.ts'
+import { INGRESS } from '../../evaluate/locations.ts'
 import type { Peer, PeerTarget } from '../../model/model.ts'
 import { formatLabelCondition, formatPeerPods, type LabelCondition } from '../../model/selector-words.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
@@ -36,6 +37,7 @@ export function formatPeerCause({ cause, matches }: PeerResult, end: Endpoint): 
     case 'in-block':
       return `${cause.address} is in ${quoteIfNeeded(cause.cidr)}`
     case 'not-a-pod':
+      if (end.locations === INGRESS) return `selects pods, but only Cilium's entity "ingress" matches ${end.title}`
       return `selects pods, but ${end.title} ${end.unknown ? 'is outside the pod network' : 'is an address'}`
     case 'other-namespace': {
       const actual = formatUnnamedNamespace(end) ?? formatNamespaceName(cause.had)
