@@ -30,8 +30,8 @@ export interface Reach extends AnswerProvenance {
   verdicts: ReachVerdict[]
   policies: ReachPolicy[]
   rules: ReachRule[]
-  /** Assumptions on which an answer depends, because network plugins differ. 'no-mesh': Istio's ambient mode is ignored. */
-  assumes: ('ipBlock-pod-ip' | 'no-mesh')[]
+  /** Assumptions on which an answer depends, because network plugins differ. 'ambient-mesh': TCP in Istio's ambient mode uses port 15008. */
+  assumes: ('ipBlock-pod-ip' | 'ambient-mesh')[]
   /**
    * The unknowns that can change the whole answer, such as "whether overlays/prod is applied". Unknowns that only
    * affect some connections are in their verdicts.

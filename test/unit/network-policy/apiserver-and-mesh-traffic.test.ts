@@ -72,8 +72,8 @@ test('the steps say that the address of kube-apiserver is unknown', () => {
   assert.doesNotMatch(steps, /is (not )?an address/)
 })
 
-test('reach says that it ignores the mesh', () => {
-  assert.deepEqual(reach(filesOf(MESH, WEB, DB, OWN_PORT)).assumes, ['no-mesh'])
+test('reach says that the mesh has a tunnel', () => {
+  assert.deepEqual(reach(filesOf(MESH, WEB, DB, OWN_PORT)).assumes, ['ambient-mesh'])
   assert.deepEqual(reach(filesOf(WEB, DB, OWN_PORT)).assumes, [])
 })
 

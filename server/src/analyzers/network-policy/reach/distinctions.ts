@@ -1,6 +1,7 @@
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { withCiliumLabels } from '../evaluate/peer.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
@@ -54,7 +55,7 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
       const isNode = hostNetwork && index.adminAndCiliumPolicies.length > 0
       const distinguishingTitle =
         (isNode || workload?.mayUseHostNetwork || openKeys.some(key => selectorValuesByKey.has(key))) && pod.title
-      const flags = [portsKnown, hostNetwork, incomplete, pod.isDoubted, pod.isDnsPortAssumed]
+      const flags = [portsKnown, hostNetwork, incomplete, pod.isDoubted, pod.isDnsPortAssumed, isInAmbientMesh(pod)]
       return JSON.stringify([
         namespace || [...pod.namespaceLabels],
         labelsOf(pod),

@@ -78,7 +78,9 @@ export function* computeNetworkReach(
     assumes: [
       // An ipBlock matches no pod whose address is unknown.
       ...(sides.hasBlocks() && members.some(({ pod }) => pod.podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
-      ...(sides.policies.length > 0 && members.some(({ pod }) => isInAmbientMesh(pod)) ? ['no-mesh' as const] : []),
+      ...(sides.policies.length > 0 && members.some(({ pod }) => isInAmbientMesh(pod))
+        ? ['ambient-mesh' as const]
+        : []),
     ],
     notes: knownEnds.isComplete ? [] : [INCOMPLETE_NOTE],
     leftOut: requestedCount - inScopeCount,

@@ -104,8 +104,8 @@ function listAssumptionNotes(reach: Reach): string[] {
     ...(assumes.includes('ipBlock-pod-ip')
       ? ['Pods with unknown addresses are assumed to match no ipBlock. Some network plugins differ.']
       : []),
-    ...(assumes.includes('no-mesh')
-      ? ["These ports apply without a mesh. TCP between pods in Istio's ambient mode is only allowed if port 15008 is."]
+    ...(assumes.includes('ambient-mesh')
+      ? ["TCP between pods in Istio's ambient mode arrives on port 15008, so that port decides for all TCP ports."]
       : []),
     ...(undecidedVerdicts.some(verdict => listVerdictDependencies(verdict).length === 0)
       ? ['For pods with hostNetwork, the effect of policies depends on the network plugin.']
