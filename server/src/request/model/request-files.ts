@@ -70,6 +70,8 @@ export interface FilePod {
   isNamed(podName: string): boolean
   /** The commands, arguments and environment values of its containers. */
   texts(): string[]
+  /** The numbers of its container ports. */
+  ports?: readonly number[]
   volumes(): FileVolume[]
   /** The names of the Services that select it. */
   services(): string[]

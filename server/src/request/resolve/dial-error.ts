@@ -54,9 +54,25 @@ export function* findFailedConnections(
       `${address.host} is a loopback address of the pod itself, which no policy can block. ${advice}.`,
     )
   }
-  const destinations = guessDestinations(error, network.services) ?? [written]
-  const suspects = yield* findLikeliestSuspects(destinations, network)
+  const guessed = guessDestinations(error, network.services)
+  const mayBePod = !guessed && !error.isLookup && isUnknownPrivateIp(address.host, network.services)
+  if (mayBePod && SCRAPE_PATH.test(error.url ?? ''))
+    return requestProblem(
+      0,
+      `The error names neither the scraper nor the pod at ${address.host}. Enter "NAMESPACE/SCRAPER -> NAMESPACE/POD ${address.port}".`,
+    )
+  const pods = mayBePod ? withoutOnlyListener(network.pods, address.port) : network.pods
+  const suspects = yield* findLikeliestSuspects(guessed ?? [written], { ...network, pods })
   return (yield* inferOnlyConnection(suspects, network)) ?? requestProblem(0, formatSourceQuestion(suspects, network))
+}
+
+/** Prometheus scrapes the address of a pod, and is rarely in the same files. */
+const SCRAPE_PATH = /\/metrics(?:[/?]|$)/
+
+/** The only workload that listens on the port is probably the destination, and so it is not the source. */
+function withoutOnlyListener(pods: readonly FilePod[], port = 0): readonly FilePod[] {
+  const listeners = pods.filter(({ ports }) => ports?.includes(port))
+  return new Set(listeners.map(titleOfPod)).size === 1 ? pods.filter(pod => !listeners.includes(pod)) : pods
 }
 
 /** Returns the only connection that is denied, or else the only one that may be. */
@@ -96,6 +112,9 @@ const isAddress = (host: string): boolean => /^[\d.]+$|^\[/.test(host)
 /** Clusters take the addresses of pods and Services from the private ranges, and from those of RFC 6598 and RFC 5735. */
 const PRIVATE_ADDRESS =
   /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])|198\.1[89])\.|^\[f[cd]/
+
+const isUnknownPrivateIp = (host: string, services: readonly FileService[]): boolean =>
+  PRIVATE_ADDRESS.test(host) && !services.some(({ addresses }) => addresses.includes(host))
 
 /** The paths that clients of kube-apiserver ask for. */
 const API_PATH = /^https:\/\/[^/]*\/(?:api(?:\/v1)?|apis|version|openapi)(?:[/?]|$)/
@@ -143,16 +162,15 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
   })
   const apiServer = destinationAt('kube-apiserver', 'kubernetes.default', { type: 'pod', podName: 'kube-apiserver' })
   if (isForApiServer(error)) return [apiServer]
-  const isUnknownPrivateIp =
-    !error.isLookup && PRIVATE_ADDRESS.test(host) && !services.some(({ addresses }) => addresses.includes(host))
-  const servicesWithPort = isUnknownPrivateIp ? services.filter(({ ports }) => ports.includes(port)) : []
+  const isUnknown = !error.isLookup && isUnknownPrivateIp(host, services)
+  const servicesWithPort = isUnknown ? services.filter(({ ports }) => ports.includes(port)) : []
   const serviceDestinations = servicesWithPort.map(service => {
     const { namespace, name } = service
     const to: End = { type: 'service', ...(namespace !== undefined && { namespace }), service: name }
     return destinationAt(titleOfPod(service), [name, namespace ?? []].flat().join('.'), to)
   })
   // The Service "kubernetes" always has the first address of the range for Services.
-  if (isUnknownPrivateIp && port === 443 && /(?:\.1|:1\])$/.test(host)) return [apiServer]
+  if (isUnknown && port === 443 && /(?:\.1|:1\])$/.test(host)) return [apiServer]
   return serviceDestinations.length > 0 ? serviceDestinations : undefined
 }
 
