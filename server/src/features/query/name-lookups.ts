@@ -164,6 +164,7 @@ export const listFilePods = ({ manifests }: Cluster): FilePod[] =>
     namespace: writtenNamespace(workload.namespace),
     name: workload.name,
     isNamed: name => name === workload.name || isPodNameOf(name, workload),
+    ports: workload.ports.map(({ port }) => port),
     texts: once(() => readPodTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
     volumes: once(() => listVolumeNames(workload, manifests.storage)),
     services: once(() =>

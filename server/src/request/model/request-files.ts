@@ -71,7 +71,7 @@ export interface FilePod {
   /** The commands, arguments and environment values of its containers. */
   texts(): string[]
   /** The numbers of its container ports. */
-  ports?: readonly number[]
+  ports: readonly number[]
   volumes(): FileVolume[]
   /** The names of the Services that select it. */
   services(): string[]

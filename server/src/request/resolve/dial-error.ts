@@ -71,7 +71,7 @@ const SCRAPE_PATH = /\/metrics(?:[/?]|$)/
 
 /** The only workload that listens on the port is probably the destination, and so it is not the source. */
 function withoutOnlyListener(pods: readonly FilePod[], port = 0): readonly FilePod[] {
-  const listeners = pods.filter(({ ports }) => ports?.includes(port))
+  const listeners = pods.filter(({ ports }) => ports.includes(port))
   return new Set(listeners.map(titleOfPod)).size === 1 ? pods.filter(pod => !listeners.includes(pod)) : pods
 }
 
