@@ -204,7 +204,7 @@ const STORE = {
 }
 const STORE_TEMPLATE = 'store/templates/all.yaml'
 
-test('Typing the namespaces into the form applies the policy that a leaning names', async () => {
+test('Typing the namespaces into the form applies the policy that another reading names', async () => {
   const { ask, explain } = await openChart(STORE)
   const choose = async (request: string, field: string, typed: string) => {
     const params = { request, field }
@@ -213,12 +213,26 @@ test('Typing the namespaces into the form applies the policy that a leaning name
     return [...listed, ...asTyped][0]?.request ?? ''
   }
   const bare = 'web -> db 8080'
-  const { likely, sentences } = await explain(STORE_TEMPLATE, bare)
-  assert.equal(likely, 'Allowed')
-  assert.match(sentences[1]?.remedy?.text ?? '', /write both ends with their namespaces/)
+  const { table: readings, sentences } = await explain(STORE_TEMPLATE, bare)
+  assert.deepEqual(
+    readings?.map(({ word }) => word),
+    ['Denied', 'Allowed'],
+  )
+  assert.match(sentences.at(-1)?.remedy?.text ?? '', /write both ends with their namespaces/)
   const complete = await choose(await choose(bare, 'from', 'mall/web'), 'to', 'mall/db')
   const { table } = await explain(STORE_TEMPLATE, complete)
   assert.deepEqual(table?.[0], { verdict: 'denied', word: 'Denied', targets: ['store with rules'] })
+})
+
+test('A values file that is no manifest gets a row in the editor too', async () => {
+  const closed = `{{- if .Values.closed }}\n${ingressPolicy('db', 'db')}{{- end }}\n`
+  const { explain } = await openChart({
+    ...chart('store', workload('web') + workload('db') + closed),
+    'store/values.yaml': 'closed: false',
+    'envs/prod.yaml': 'closed: true',
+  })
+  const { table } = await explain('store/values.yaml', 'shop/web -> shop/db 8080')
+  assert.deepEqual(table?.[0], { verdict: 'denied', word: 'Denied', targets: ['store with envs/prod.yaml'] })
 })
 
 test('The answer for a selected chart names the other charts with network policies', async () => {

@@ -162,7 +162,7 @@ const CASES: [title: string, documents: string[], answers: Answers][] = [
   [
     'a policy that kube-apiserver rejects is left out',
     [admin(1, ingress(from('Deny'))).replace('priority: 1', 'priority: 2000')],
-    { 'lab/web -> shop/db 80': true },
+    { 'lab/web -> shop/db 80': 'the error in' },
   ],
 ]
 

@@ -410,7 +410,11 @@ const UNKNOWN: Case[] = [
   ],
   ['a field of enableDefaultDeny', [withSpecField('enableDefaultDeny: {all: false}')], { [FROM_LAB]: '"all"' }],
   ['a spec with only unknown rules', [ofShop('ingressPass: [{}]')], { [IN]: '"ingressPass"' }],
-  ['a field of the selector is dropped', [ofShop('ingress: [{}]', 'a', `${labels('app: x')}, or: {}`)], { [IN]: true }],
+  [
+    'a field of the selector is dropped',
+    [ofShop('ingress: [{}]', 'a', `${labels('app: x')}, or: {}`)],
+    { [IN]: 'the error in' },
+  ],
   ['a misspelled field is dropped', [ofShop('ingress: [{fromEndpoint: [{}]}]')], { [IN]: false }],
   ['a field next to spec', [named('a', 'overrides: []')], { [IN]: '"overrides"' }],
   [
@@ -455,8 +459,8 @@ describe('A policy that the agent rejects is left out as a whole, and named', ()
 
 it('A policy that kube-apiserver rejects is left out, and named', () => {
   const { outcome, verdict } = answerTo(withPods(toPorts('{port: "81", protocol: tcp}')), IN)
-  assert.equal(outcome.allowed, true)
-  assert.match(verdict, /^Allowed: CiliumNetworkPolicy a has an error. kube-apiserver rejects .*"tcp"/)
+  assert.equal(outcome.allowed, 'depends')
+  assert.match(verdict, /^Allowed by these files: CiliumNetworkPolicy a has an error. kube-apiserver rejects .*"tcp"/)
 })
 
 describe('The answer under Cilium', () => {

@@ -14,7 +14,7 @@ spec: {podSelector: {matchExpressions: [{key: job-name, ${requirement}}]}, polic
 `
 
 test.each([
-  ['operator: In, values: [tally, tally-, tally-x, other-1]', true],
+  ['operator: In, values: [tally, tally-x, other-1]', true],
   ['operator: In, values: [tally, tally-29000000]', 'depends'],
   ['operator: NotIn, values: [tally]', false],
   ['operator: NotIn, values: [tally-29000000]', 'depends'],

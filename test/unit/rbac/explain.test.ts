@@ -244,7 +244,7 @@ describe('Files without roles and bindings', () => {
 
   for (const kind of ['ServiceAccount', 'Pod', 'Namespace', 'Service'])
     it(`allow only what every cluster allows, if they have a ${kind}`, () => {
-      const text = `apiVersion: v1\nkind: ${kind}\nmetadata: {name: web, namespace: shop}\nspec: {}\n`
+      const text = `apiVersion: v1\nkind: ${kind}\nmetadata: {name: web, namespace: shop}\n`
       assert.deepEqual(allowedIn(text, 'get secrets -n shop --as system:serviceaccount:shop:web'), [false])
       assert.deepEqual(allowedIn(text, 'GET /version --as alice'), [true])
     })

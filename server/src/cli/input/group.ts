@@ -32,6 +32,7 @@ export interface FileGroup {
   testDataSettings?: TestDataSettings | undefined
   pathFromConfiguration?: SnapshotSettings['pathFromConfiguration']
   namespacesByFile?: SnapshotSettings['namespacesByFile']
+  discoveredCharts?: SnapshotSettings['discoveredCharts']
 }
 
 export interface OpenGroup {
@@ -58,6 +59,7 @@ export function openFileGroup(
     chosenNamespace: given.namespace,
     isNamespaceChosen: given.isNamespaceChosen,
     namespacesByFile: group.namespacesByFile,
+    discoveredCharts: group.discoveredCharts,
     targets: group.definitions,
     assumeEmpty: group.config?.config.assumeEmpty,
     pathFromConfiguration: group.pathFromConfiguration,
@@ -80,6 +82,9 @@ export function openGroupsAsCluster(
   const files = groups.flatMap(group => group.files)
   const contextFiles = groups.flatMap(group => group.around)
   const usesOnlyDiscovery = groups.every(({ definitions }) => definitions === undefined)
+  const discovered = usesOnlyDiscovery
+    ? []
+    : groups.flatMap(group => (group.definitions ? [] : discoverTargetDefinitions(group, cliOptions)))
   const mergedGroup = {
     ...mergeConfigurations(groups, cliOptions),
     input: groups[0]?.input,
@@ -89,9 +94,8 @@ export function openGroupsAsCluster(
     files,
     around: findMissingFiles(files, contextFiles),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
-    definitions: usesOnlyDiscovery
-      ? undefined
-      : groups.flatMap(group => group.definitions ?? discoverTargetDefinitions(group, cliOptions)),
+    definitions: usesOnlyDiscovery ? undefined : [...groups.flatMap(group => group.definitions ?? []), ...discovered],
+    discoveredCharts: discovered.flatMap(({ helm }) => helm ?? []),
   }
   const [openGroup] = filterGroupsByTarget([openFileGroup(mergedGroup, cliOptions)], targetOption) as [OpenGroup]
   return { ...openGroup, options: { ...openGroup.options, target: openGroup.target } }
@@ -102,7 +106,7 @@ function mergeConfigurations(
   groups: readonly FileGroup[],
   cliOptions: CliOptions,
 ): Pick<FileGroup, 'config' | 'namespacesByFile'> {
-  const first = groups[0]?.config
+  const first = groups.find(({ config }) => config)?.config
   const namespaceOf = (group: FileGroup) => group.config?.config.namespace
   const assumeEmpty = groups.flatMap(({ config }) => config?.config.assumeEmpty ?? [])
   const config = first && { ...first, config: { ...first.config, assumeEmpty } }

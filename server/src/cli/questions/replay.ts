@@ -29,6 +29,8 @@ export interface JudgedEntry {
   entry: LogEntry
   word: (typeof ENTRY_VERDICTS)[number]
   reason: string
+  /** True if the installations disagree, and one denies it. */
+  isDeniedInSome?: boolean
 }
 
 export const isLoggedEvent = ({ kind }: Pick<LogEntry, 'kind'>): boolean => kind === 'worked' || kind === 'refused'
@@ -48,7 +50,12 @@ export function judgeEntry(entry: LogEntry, { answers, main }: CommandAnswers<Ex
   if (!deciding) return { entry, word: 'Unanswered', reason: '' }
   const headline = formatHeadline(deciding)
   const reason = headline === deciding.word ? deciding.reason : `${headline}: ${deciding.reason}`
-  return { entry, word: decideCommand(answers, main).condition ? 'Depends' : deciding.word, reason }
+  return {
+    entry,
+    word: decideCommand(answers, main).condition ? 'Depends' : deciding.word,
+    reason,
+    isDeniedInSome: deniedIn.length > 0,
+  }
 }
 
 /** The events whose answers need attention. */
@@ -84,7 +91,10 @@ function createConnectionMatcher(requests: readonly Request[]): (entry: LogEntry
 /** Checks whether `--fail-on denied` fails: for any denial, except for events that did not work before. */
 export const hasFailingDenial = (judged: readonly JudgedEntry[]): boolean =>
   compareWithLog(judged).broken.length > 0 ||
-  judged.some(({ entry, word }) => !isLoggedEvent(entry) && (word === 'Denied' || word === 'Not mounted'))
+  judged.some(
+    ({ entry, word, isDeniedInSome }) =>
+      !isLoggedEvent(entry) && (word === 'Denied' || isDeniedInSome || word === 'Not mounted'),
+  )
 
 /** Checks whether RBAC or a network policy answered. An audit policy alone cannot show that nothing is denied. */
 export const hasAccessVerdict = (judged: readonly JudgedEntry[]): boolean =>

@@ -5,6 +5,7 @@
 
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
 import type { Participant } from '../../analyzers/contract/reads.ts'
+import type { Remedy } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
@@ -17,6 +18,7 @@ import {
   mayAddObjects,
 } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
 import { hasUnknownChanges, type KubernetesObject } from '../../objects/object.ts'
 import { describeUnlisted, listUnlistedKinds } from '../files/unlisted.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
@@ -31,6 +33,11 @@ import { isFinalValue, readConnection, type SnapshotQuery, toSelectionQuery } fr
 import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
 import { type Condition, isDefinite, type Row } from './rows.ts'
+
+const LIMIT_TARGETS: Remedy = {
+  id: 'configure-targets',
+  text: `To get a definite answer, list what you install under "targets" in ${CONFIG_FILE}`,
+}
 
 const listChangedObjects = memoizeByObject(({ sources }: JoinedTargets) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
@@ -80,7 +87,7 @@ export function findGapConditions<T>(
   { failed, isComplete, unsearched }: TargetSelection,
   gapQuery: SnapshotQuery<T>,
 ): Condition[] {
-  if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)' }]
+  if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)', remedy: LIMIT_TARGETS }]
   const query = withOutcome(gapQuery, value)
   const uncertainObjects = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, query.request))
   const listDecidingObjects = () => values.flatMap(gapQuery.decidingObjects)

@@ -12,28 +12,41 @@ import type { Charts } from './find-charts.ts'
 
 /**
  * Guesses whether a file is a values file of a chart. Inside the chart's folder, the chart must read at least one of
- * its top-level keys. Outside all charts, it must read more than half.
+ * its top-level keys. Outside all charts, it must read more than half, unless the file is named after it.
  */
-export function isValuesFileOf(chart: Chart, file: ChartFile, { charts }: { charts: Charts }): boolean {
+export function isValuesFileOf(
+  chart: Chart,
+  file: ChartFile,
+  { charts }: { charts: Charts },
+  isNamedAfterChart = false,
+): boolean {
   const { path } = file
   if (!/\.ya?ml$/.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
   const chartAround = listAncestorFolders(path).find(folder => charts.folders.has(folder))
-  if (chartAround === undefined) return findShareOfKeys(chart, file) > 1 / 2
+  if (chartAround === undefined) return findShareOfKeys(chart, file) > (isNamedAfterChart ? 0 : 1 / 2)
   return chartAround === chart.folder && findShareOfKeys(chart, file) > 0
 }
 
 /** Returns the fraction of a file's top-level keys that a chart reads, or 0 for a manifest. */
 export function findShareOfKeys(chart: Chart, file: ChartFile): number {
-  const keys = mayBeValues(file.text()) ? listTopKeys(file) : []
+  const keys = mayBeValues(file.text()) ? listTopKeys(file).filter(key => !isForAnchors(key)) : []
   if (keys.length === 0 || (keys.includes('apiVersion') && keys.includes('kind'))) return 0
   return keys.filter(key => listChartKeys(chart).has(key)).length / keys.length
 }
 
+/** By convention, such a key only holds YAML anchors. */
+const isForAnchors = (key: string): boolean => /^(?:x-|[._])/.test(key)
+
 /** Rules out manifests without parsing them, because a repository can have thousands. */
 const mayBeValues = prefilter((text: string) => !(/^apiVersion:/m.test(text) && /^kind:/m.test(text)))
 
+/** After a syntax error, the tree can lack keys, so these come from the text. */
 const listTopKeys = memoizeByObject((file: ChartFile): string[] =>
-  parseStream(file.text()).documents.flatMap(({ document }) => createReader(document.root, []).keys()),
+  parseStream(file.text()).documents.flatMap(({ document }) =>
+    document.problems.length > 0
+      ? (document.text.match(/^[\w.-]+(?=:)/gm) ?? [])
+      : createReader(document.root, []).keys(),
+  ),
 )
 
 /**

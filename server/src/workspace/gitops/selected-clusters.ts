@@ -11,16 +11,18 @@ import { type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { canSelectorsOverlap } from '../targets/target.ts'
+import {
+  type ClusterSelector,
+  canSelectorsOverlap,
+  formatSelectorTerm,
+  isNarrowerOrEqual,
+} from '../targets/cluster-selector.ts'
 import type { ApplicationIdentity } from './application.ts'
 
 /** The parameter that carries the selector through "matrix" and "merge". No template can name it. */
 const SELECTOR = '\0selector'
 
-/** The sorted requirements of a selector, each with "=": "stage=live". None selects every cluster. */
-export type Selector = readonly string[]
-
-export function readSelector(parameters: Dict): Selector | undefined {
+export function readClusterSelector(parameters: Dict): ClusterSelector | undefined {
   const text = parameters.get(SELECTOR)?.value
   return typeof text === 'string' ? text.split(',').filter(Boolean) : undefined
 }
@@ -28,9 +30,7 @@ export function readSelector(parameters: Dict): Selector | undefined {
 /** Neither the name nor the address of another destination has a "=". */
 export const isSelectedCluster = (cluster: string): boolean => cluster.includes('=')
 
-const joinSelectors = (...selectors: Selector[]): Selector => [...new Set(selectors.flat())].sort()
-
-const isNarrowerOrEqual = (selector: Selector, wider: Selector): boolean => wider.every(term => selector.includes(term))
+const joinSelectors = (...selectors: ClusterSelector[]): ClusterSelector => [...new Set(selectors.flat())].sort()
 
 /** Matches a template that reads a cluster's name. */
 const READS_NAME = /\{\{[^}]*(?<![\w.])\.?name(?:Normalized)?\b/
@@ -43,7 +43,9 @@ export function describeCluster(selector: StructReader, { root }: KubernetesObje
   const labels = Object.fromEntries(selector.textMap('matchLabels'))
   const terms = joinSelectors(
     Object.entries(labels).map(pair => pair.join('=')),
-    selector.structs('matchExpressions').map(formatRequirement),
+    selector
+      .structs('matchExpressions')
+      .map(term => formatSelectorTerm(term.text('key'), term.text('operator'), term.texts('values'))),
   )
   const sources = ['source', 'sources'].map(key => nodeToValue(nodeAt(root, ['spec', 'template', 'spec', key])))
   const isOwnCluster = terms.length === 0 && !READS_NAME.test(JSON.stringify(sources))
@@ -58,17 +60,12 @@ export function describeCluster(selector: StructReader, { root }: KubernetesObje
   })
 }
 
-function formatRequirement(requirement: StructReader): string {
-  const [key, operator, values] = [requirement.text('key'), requirement.text('operator'), requirement.texts('values')]
-  return operator === 'In' && values.length === 1 ? `${key}=${values}` : `${key} ${operator}=${values.join('|')}`
-}
-
 /** Says where an application goes if its template takes the destination from the generator "clusters". */
 export function findGeneratedDestination(
   parameters: Dict,
   template: StructReader,
 ): Pick<ApplicationIdentity, 'cluster' | 'selector'> | undefined {
-  const selector = readSelector(parameters)
+  const selector = readClusterSelector(parameters)
   const destination = structAt(template, 'destination')
   const isGenerated = (destination.text('name') || destination.text('server')).includes('{{')
   if (!selector || !isGenerated) return undefined
@@ -81,25 +78,32 @@ export const CLUSTER_KEYS = ['name', 'nameNormalized', 'server']
 
 /** Merges by a cluster's name or server. Each override that is only for some of the base's clusters gives a further set. */
 export function mergeByCluster(base: Dict, overrides: readonly Dict[]): Dict[] {
-  const baseSelector = readSelector(base) ?? []
-  const mergeFor = (selector: Selector, last: Dict[] = []) => {
+  const baseSelector = readClusterSelector(base) ?? []
+  const mergeFor = (selector: ClusterSelector, last: Dict[] = []) => {
     const layers = overrides.filter(override => {
-      const ofOverride = readSelector(override)
+      const ofOverride = readClusterSelector(override)
       return ofOverride && isNarrowerOrEqual(selector, ofOverride)
     })
     return new Map([...layers, ...last].reduce(mergeValueLayers, base)).set(SELECTOR, { value: selector.join() })
   }
-  const narrower = overrides.flatMap(override => {
-    const selector = readSelector(override)
-    if (!selector) {
-      const name = CLUSTER_KEYS.map(key => override.get(key)?.value).find(value => typeof value === 'string')
-      const term = `name=${name?.replace(/^https?:\/\/|[,/]/g, '')}`
-      return name === undefined ? [] : [mergeFor(joinSelectors(baseSelector, [term]), [override])]
-    }
-    const isNew = !isNarrowerOrEqual(baseSelector, selector) && canSelectorsOverlap(baseSelector, selector)
-    return isNew ? [mergeFor(joinSelectors(baseSelector, selector))] : []
-  })
-  return [mergeFor(baseSelector), ...narrower]
+  // The cluster of Argo CD itself has a known name, and stands for all.
+  const ofBase = overrides.filter(
+    override =>
+      !readClusterSelector(override) && CLUSTER_KEYS.some(key => override.get(key)?.value === base.get(key)?.value),
+  )
+  const narrower = overrides
+    .filter(override => !ofBase.includes(override))
+    .flatMap(override => {
+      const selector = readClusterSelector(override)
+      if (!selector) {
+        const name = CLUSTER_KEYS.map(key => override.get(key)?.value).find(value => typeof value === 'string')
+        const term = `name=${name?.replace(/^https?:\/\/|[,/]/g, '')}`
+        return name === undefined ? [] : [mergeFor(joinSelectors(baseSelector, [term]), [override])]
+      }
+      const isNew = !isNarrowerOrEqual(baseSelector, selector) && canSelectorsOverlap(baseSelector, selector)
+      return isNew ? [mergeFor(joinSelectors(baseSelector, selector))] : []
+    })
+  return [mergeFor(baseSelector, ofBase), ...narrower]
 }
 
 interface PlacedPart {
@@ -108,7 +112,7 @@ interface PlacedPart {
 }
 
 /** Returns all that is known about the cluster of these parts, or undefined if no generator selects it. */
-export function findSelectorOfParts(parts: readonly PlacedPart[]): Selector | undefined {
+export function findSelectorOfParts(parts: readonly PlacedPart[]): ClusterSelector | undefined {
   const selectors = parts.flatMap(({ application }) => (application?.selector ? [application.selector] : []))
   return selectors.length > 0 ? joinSelectors(...selectors) : undefined
 }
@@ -122,10 +126,10 @@ export function withSelectedClusters<Part extends PlacedPart>(partsByCluster: Re
     }),
   )
   if (selectors.size === 0 || partsByCluster.size === 1) return partsByCluster
-  const listParts = (selector: Selector, ownParts: readonly Part[]) => {
+  const listParts = (selector: ClusterSelector, ownParts: readonly Part[]) => {
     const widerParts = [...selectors]
       .filter(([, wider]) => isNarrowerOrEqual(selector, wider))
-      .sort(([, a], [, b]) => b.length - a.length)
+      .sort(([, a], [, b]) => Number(isNarrowerOrEqual(b, a)) - Number(isNarrowerOrEqual(a, b)))
       .flatMap(
         ([cluster]) => partsByCluster.get(cluster)?.filter(part => cluster !== '' || part.application?.selector) ?? [],
       )

@@ -43,19 +43,20 @@ function openCluster(files: Files) {
 
 describe("Cilium's audit mode", () => {
   const config = manifest('v1', 'ConfigMap', 'kube-system/cilium-config', 'data: { policy-audit-mode: "true" }')
-  const hasNote = (files: Files, options: WorkspaceOptions = {}) =>
-    ask(files, TO_DB, options).notes.some(note => note.includes('audit mode'))
+  const isDoubted = (files: Files, options: WorkspaceOptions = {}) =>
+    ask(files, TO_DB, options).outcome.dependsOn?.some(reason => reason.includes('audit mode'))
 
-  test('is found in the files of a Flux cluster', () => assert.ok(hasNote(fluxCluster('prod', ISOLATED_PODS + config))))
+  test('is found in the files of a Flux cluster', () =>
+    assert.ok(isDoubted(fluxCluster('prod', ISOLATED_PODS + config))))
 
   test('is found in chart values', () =>
-    assert.ok(hasNote({ 'app.yaml': ISOLATED_PODS, 'cilium.yaml': 'policyAuditMode: true' })))
+    assert.ok(isDoubted({ 'app.yaml': ISOLATED_PODS, 'cilium.yaml': 'policyAuditMode: true' })))
 
   test('is ignored outside of the Flux cluster', () =>
-    assert.ok(!hasNote({ ...fluxCluster('prod', ISOLATED_PODS), 'lab/cilium.yaml': config })))
+    assert.ok(!isDoubted({ ...fluxCluster('prod', ISOLATED_PODS), 'lab/cilium.yaml': config })))
 
   test('is not mentioned for an allowed connection', () =>
-    assert.ok(!hasNote({ 'app.yaml': PODS + ingressPolicy('shop/db', 'db', '{}') + config })))
+    assert.ok(!isDoubted({ 'app.yaml': PODS + ingressPolicy('shop/db', 'db', '{}') + config })))
 })
 
 describe('an unknown change', () => {

@@ -160,7 +160,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'Defaults, escapes and forms of Bash',
     withRole('${x:=d}${x}$${a}${a^^}${a:1:1}${a/b/x}${x:-${a}}', 'postBuild: {substitute: {a: abc}}'),
-    'home: /ada=d${a}ABCbaxcabc',
+    'home: /ada=d{{…}}${a}ABCbaxcabc',
   ],
   [
     'If a source is missing, an undefined variable is unknown or has its default',

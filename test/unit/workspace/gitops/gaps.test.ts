@@ -101,9 +101,9 @@ for (const [title, objects, request, expected] of CASES) {
     assertAnswer({ ...files, 'home/sync.yaml': flux('apps', './apps') }, request, expected))
 }
 
-test('A folder that only adds a gap joins no row, and is listed as left out', () => {
+test('A folder that only adds a gap joins no row, but makes the answer uncertain', () => {
   const [answer] = open({ 'charts/all.yaml': NOTES, 'apps/all.yaml': join(PODS, DENY('notes')) }).explain(CONNECTION)
-  assert.deepEqual([answer?.word, answer?.omissions], ['Denied', ['Not included, and not fully read: charts/all.yaml']])
+  assert.deepEqual([answer?.word, answer?.likely, answer?.targets], ['Depends', 'Denied', ['apps/all.yaml']])
 })
 
 test('A Kyverno rule in another folder joins the row', () =>

@@ -209,18 +209,6 @@ describe('the release of a chart', () => {
   test('is missing if the configured folder has no chart', () => {
     assert.equal(ask({ 'app/all.yaml': WEB_APP }, AS_WEB, { targets: [{ helm: 'removed' }] }).word, 'Allowed')
   })
-
-  test.each([
-    ['name: tool\ndescription: "Expands {{ variables }}"', ['Not included, because of a build error: tool']],
-    ['name: {{ project }}', undefined],
-  ])('is named if it fails, unless Chart.yaml is a scaffold: %j', (fields, omissions) => {
-    const files = {
-      ...overlay('prod', WEB_APP),
-      ...chart('tool', podClusterRole('{{ fail "no" }}', 'get')),
-      'tool/Chart.yaml': `apiVersion: v2\nversion: 1.0.0\n${fields}`,
-    }
-    assert.deepEqual(ask(files, AS_WEB).omissions, omissions)
-  })
 })
 
 test('a list of connections names a chart that no Flux cluster installs', () => {

@@ -179,16 +179,20 @@ test("an account's short name is resolved in each row, unless it is in the reque
 })
 
 test.each([
-  ['name: broken\nversion: 1.0.0', ['Not included, because of a build error: broken']],
-  ['name: {{ name }}\nversion: 1.0.0', []],
-])('a chart that fails to build is named, unless it is a scaffold: %j', (metadata, notes) => {
-  const chart = {
-    'broken/Chart.yaml': `apiVersion: v2\n${metadata}`,
-    'broken/templates/role.yaml': `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: {{ required "set it" .Values.name }}}`,
-  }
-  const answer = ask({ ...overlay('config', granting('get')), ...chart }, LIST)
-  assert.deepEqual([answer.word, answer.omissions ?? []], ['Denied', notes])
-})
+  ['name: broken\nversion: 1.0.0', 'shop', 'Depends'],
+  ['name: broken\nversion: 1.0.0', 'mall', 'Denied'],
+  ['name: {{ name }}\nversion: 1.0.0', 'shop', 'Denied'],
+])(
+  'a chart that fails to build counts in the namespaces that it names, unless it is a scaffold: %j %s',
+  (metadata, namespace, word) => {
+    const chart = {
+      'broken/Chart.yaml': `apiVersion: v2\n${metadata}`,
+      'broken/templates/role.yaml': `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: {{ .Values.a.b }}}\nsubjects: [{kind: ServiceAccount, name: web, namespace: ${namespace}}]`,
+    }
+    const answer = ask({ ...overlay('config', granting('get')), ...chart }, LIST)
+    assert.equal(answer.word, word)
+  },
+)
 
 test('an OLM bundle gets a note instead of a row', () => {
   const bundle =

@@ -39,9 +39,9 @@ export function matchNamespace(selector: LabelSelector, pod: PodEndpoint, isTemp
   }))
 }
 
-/** By convention, the label "name" repeats a namespace's name, or a part of it. So shop does not have name=monitoring. */
+/** By convention, the label "name" or "app.kubernetes.io/name" repeats a namespace's name, or a part of it. So shop does not have name=monitoring. */
 function isForOtherName({ matchLabels }: LabelSelector, { namespace }: PodEndpoint): boolean {
-  const name = matchLabels.get('name')
+  const name = matchLabels.get('name') ?? matchLabels.get('app.kubernetes.io/name')
   return name !== undefined && !name.includes(namespace) && !namespace.includes(name)
 }
 

@@ -5,7 +5,7 @@ import { quoteValue } from '../../../analyzers/shared/quoting.ts'
 import { formatHeadline, formatTargetNames, withPeriod } from '../../../api/answer-notes.ts'
 import type { Explanation } from '../../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../api/installations.ts'
-import { isErrorStep, listLocatedReasons } from '../../../api/sentences.ts'
+import { isErrorStep, listLocatedReasons, listSentences } from '../../../api/sentences.ts'
 import type { Task } from '../../../base/task.ts'
 import { capitalize, listAnd } from '../../../base/wording.ts'
 import { canBeDownloaded } from '../../../cluster/gap.ts'
@@ -46,7 +46,14 @@ export function* describeUnmetExpectation(
   // If the files give the expected answer, the cause is what was not read.
   const isOnlyUncertain =
     !draft.mistakes && shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
-  const sentences = isOnlyUncertain ? [verdict, ...unread] : [verdict, reason, ...nameNotes, ...unread]
+  // The notes on an assumption say what happens without it, and how to settle it.
+  const isOpen = shown.word === 'Depends' && !shown.likely && !explanation.table && !gaps && !unknownName
+  const notes = isOpen
+    ? listSentences(shown, () => false)
+        .slice(1)
+        .flatMap(({ text, step }) => (step ? [] : text))
+    : []
+  const sentences = isOnlyUncertain ? [verdict, ...unread] : [verdict, reason, ...nameNotes, ...notes, ...unread]
   const places = reasons.flatMap(({ step }, index) => {
     const place = step && placeOf(step)
     const isNoteOnError = index > 0 && isErrorStep(step)

@@ -1,8 +1,9 @@
 /** Detects the options of Cilium that change what a policy does. */
 
-import type { ConnectionOutcome } from '../../../api/explanation.ts'
+import type { ConnectionOutcome, Remedy } from '../../../api/explanation.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
+import { CONFIG_FILE } from '../../../config/config.ts'
 import { lineAt, lineStartsOf } from '../../../yaml/lines.ts'
 import { relativePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
@@ -18,6 +19,11 @@ interface Mode {
   setting: RegExp
   title: string
   changes(outcome: ConnectionOutcome): boolean
+}
+
+const IGNORE_FILE: Remedy = {
+  id: 'configure-targets',
+  text: `To ask about the policies alone, list that file under "ignore" in ${CONFIG_FILE}`,
 }
 
 const isDenied = ({ allowed }: ConnectionOutcome): boolean => allowed === false
@@ -63,15 +69,16 @@ const listSettings = (snapshot: Snapshot) => snapshot.project().files.flatMap(fi
  */
 export function* findCiliumModes<T>({ snapshot, query }: QueryContext<T>, row: Row<T>): Task<Condition[]> {
   const outcome = readConnection(query, row.value)
+  const isList = query.type === 'list' && query.analyzer.id === 'network-policy'
   // An observed denial shows that the policies are enforced.
-  if (!outcome || (query.isObserved && isDenied(outcome))) return []
-  const settings = snapshot.memo(listSettings).filter(({ mode }) => mode.changes(outcome))
+  if (outcome ? query.isObserved && isDenied(outcome) : !isList) return []
+  const settings = snapshot.memo(listSettings).filter(({ mode }) => !outcome || mode.changes(outcome))
   if (settings.length === 0) return []
   const canShareCluster = yield* createSharingTest(snapshot, row.cluster.targets)
   const setting = settings.find(({ path }) => canShareCluster(path))
   if (!setting) return []
   const reason = `Cilium's ${setting.mode.title} (${snapshot.nameOf(setting.path)}:${setting.line})`
-  return [{ reason, keepsVerdict: true }]
+  return [{ reason, keepsVerdict: true, remedy: IGNORE_FILE }]
 }
 
 /** Without an entry point, any file can share the cluster, unless it is a sample or belongs to an alternative such as another overlay. */

@@ -3,6 +3,7 @@
 import { mapTask, type Task } from '../../../base/task.ts'
 import type { QueryContext } from '../context.ts'
 import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
+import { findBrokenValuesFiles } from './broken-values.ts'
 import { findCiliumModes } from './cilium-modes.ts'
 import { findUnreadInstallers } from './installers.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
@@ -11,9 +12,9 @@ import { findRejectedBuilds } from './rejected-builds.ts'
 type FindDoubts = <T>(context: QueryContext<T>, row: Row<T>) => Task<Condition[]>
 
 /** A selected target is evaluated without the others, and with the values that the user has passed. */
-const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findUnreadInstallers, findOutsideGaps]
+const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findBrokenValuesFiles, findUnreadInstallers, findOutsideGaps]
 
-export const withDoubts = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
+export const withDoubtsOfRows = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
   mapTask(rows, function* (row) {
     return context.selection.isEmpty ? row : { ...row, conditions: yield* listConditions(context, row) }
   })

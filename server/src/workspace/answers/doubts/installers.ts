@@ -6,6 +6,7 @@ import { type Gap, mayAddObjects } from '../../../cluster/gap.ts'
 import { type ChartTarget, isChart } from '../../charts/chart-target.ts'
 import { canPrintKind } from '../../charts/template-kinds.ts'
 import { relativePath } from '../../files/paths.ts'
+import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { listPolicyKinds } from '../../target-selection/contents.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../targets/target.ts'
@@ -40,12 +41,12 @@ export function* findUnreadInstallers<T>({ snapshot, query }: QueryContext<T>, r
     .filter(hasDefaultValues)
     .flatMap((release): Condition[] => {
       const keys = listKeysOfPolicies(release, listPolicyKinds(query.analyzer.id))
-      const setsKey = (text = '') => keys.some(key => new RegExp(`\\b${key}\\b`).test(text))
+      const setsKey = (text = '') => text.split(/\W+/).some(word => keys.includes(word))
       const { folder } = release.chart
       const helmfile = helmfiles.find(
         ({ path, text }) =>
           !isSamplePath(relativePath(folder, path)) &&
-          text().includes(folder.split('/').at(-1) ?? '') &&
+          namesChart(text(), folder.split('/').at(-1) ?? '') &&
           (setsKey(text()) || (keys.length > 0 && text().includes('.gotmpl'))),
       )
       const gaps = sets.filter(gap => canSetInstall(gap, release) && setsKey(gap.object?.document.text))
@@ -56,8 +57,18 @@ export function* findUnreadInstallers<T>({ snapshot, query }: QueryContext<T>, r
   return conditions.slice(0, 1).map(condition => ({ ...condition, keepsVerdict: true }))
 }
 
-const listHelmfiles = ({ files }: Snapshot) =>
-  [...files.values()].filter(({ uri }) => findOtherToolByFileName(uri) === 'helmfile')
+/** A helmfile can include others, which have any name. */
+function listHelmfiles({ files }: Snapshot): SourceFile[] {
+  const isHelmfile = ({ uri }: SourceFile) => findOtherToolByFileName(uri) === 'helmfile'
+  const allFiles = [...files.values()]
+  return allFiles.some(isHelmfile) ? allFiles.filter(file => isHelmfile(file) || /^releases:/m.test(file.text())) : []
+}
+
+/** Whether the `chart` of a release can be a folder with this name. A template there can take the name from elsewhere in the file. */
+const namesChart = (helmfile: string, name: string): boolean =>
+  Array.from(helmfile.matchAll(/\bchart: *["']?([^\n"'#,]*)/g), ([, chart = '']) => chart.trim()).some(chart =>
+    chart.includes('{{') ? helmfile.includes(name) : chart.split('/').includes(name) || /^[./]+$/.test(chart),
+  )
 
 /** Lists the top-level values that the templates for these kinds read. */
 const listKeysOfPolicies = ({ chart }: ChartTarget, kinds: readonly string[]): string[] =>

@@ -51,12 +51,13 @@ export function* listOtherTargets<T>({ snapshot, selection }: QueryContext<T>, {
 }
 
 /** A source counts if its destination is the namespace of an end, or if it is an ApplicationSet that can install the row. */
-function listUnreadFor<T>({ gaps }: Target, { cluster }: Row<T>, { snapshot, query }: QueryContext<T>): Gap[] {
+function listUnreadFor<T>(source: Target, { cluster }: Row<T>, { snapshot, query }: QueryContext<T>): Gap[] {
   const namespaces = listEndNamespaces(cluster.targets, query.participants)
-  return gaps.filter(gap => {
+  return source.gaps.filter(gap => {
     if (!mayAddObjects(gap)) return false
     const isAtEnd = namespaces.includes(destinationOf(gap) ?? ANYWHERE)
-    if (!isUnexpandedSet(gap)) return isAtEnd
+    // What an entry point builds in a way that is not evaluated stays in the cluster of its folder.
+    if (!isUnexpandedSet(gap)) return isAtEnd && !(isEntryPoint(source) && gap.cause.type === 'unsupported')
     // A configured target says how it is installed.
     if (snapshot.settings.only === 'configured') return false
     const canReach = canScopeHold(gap.scope, {

@@ -80,7 +80,12 @@ function* listPlacementsByPolicies<T>(
     const namesakes = candidates.filter(namespace => isNamedAfter(end, namespace))
     return namesakes.length > 0 ? namesakes : candidates.filter(namespace => !isAddOnNamespace(namespace))
   }
-  const together = [...new Set(ends.flatMap(listPlaces))].map(name => new Map(ends.map(({ end }) => [end, name])))
+  // A rule admits another namespace for one end, and not for both.
+  const listSharedPlaces = (end: MovableEnd) =>
+    listPlaces(end).filter(
+      namespace => ends.length === 1 || written.includes(namespace) || isNamedAfter(end, namespace),
+    )
+  const together = [...new Set(ends.flatMap(listSharedPlaces))].map(name => new Map(ends.map(({ end }) => [end, name])))
   const [a, b] = ends
   // One release is in one namespace.
   if (isAllowed || !a || !b || a.release === b.release) return together

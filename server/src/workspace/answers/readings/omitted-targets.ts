@@ -29,7 +29,7 @@ export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly
   return selection.addable.map(target =>
     toGuess(
       ...extended.map(({ cluster }) => ({
-        type: isAllowed ? ('omitted target' as const) : ('other target' as const),
+        type: isAllowed ? ('omitted target' as const) : ('allowing target' as const),
         cluster: addTarget(snapshot, cluster, target),
       })),
     ),

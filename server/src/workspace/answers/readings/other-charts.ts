@@ -26,7 +26,7 @@ import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
 import { extendRowName, type Guess, type Reading } from './reading.ts'
 import { listValuesVariantsOf } from './values-files.ts'
 
-/** Adds each chart that no row has, in the namespaces of the ends. A chart without workloads is also tried with its values files. */
+/** Adds each chart that no row has, in the namespaces of the ends. A chart without workloads, or in the configured namespace, is also tried with its values files. */
 export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Task<Guess[]> {
   const { snapshot, query, options } = context
   const { targets } = row.cluster
@@ -50,10 +50,10 @@ export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Tas
       : []
   return yield* concatTask(others, function* (neighbor) {
     const name = titleOfTarget(snapshot.nameOf(neighbor.path))
-    const variants = hasNoWorkloads(neighbor) ? yield* listValuesVariantsOf(context, neighbor) : []
+    const variants = hasNoWorkloads(neighbor) || configured ? yield* listValuesVariantsOf(context, neighbor) : []
     const sources = [
       ...(maySelectAnEnd(neighbor, row, context) ? [{ names: [name], deploy: () => completedTask(neighbor) }] : []),
-      ...variants.map(({ path, deploy }) => ({ names: [name, snapshot.nameOf(path)], deploy })),
+      ...variants.map(({ file, deploy }) => ({ names: [name, snapshot.nameOf(file.path)], deploy })),
     ]
     return sources.flatMap(({ names, deploy }) =>
       listNamespaces(neighbor).map(

@@ -64,6 +64,11 @@ const LIST_TARGETS = createRemedy(
   `list what you install under "targets" in ${CONFIG_FILE}, with the namespace of each chart`,
 )
 
+const JOIN_TARGETS = createRemedy(
+  'join-targets',
+  `include them in one kustomization, or list what you do not install under "ignore" in ${CONFIG_FILE}`,
+)
+
 /** A reading comes first if it is more often right than the guess that it replaces. */
 const EFFECTS = {
   'values file': {
@@ -77,7 +82,8 @@ const EFFECTS = {
     afterCross: 'first row',
     remedy: createRemedy('name-namespaces', NAME_BOTH_ENDS),
   },
-  'omitted target': { afterTick: 'first row', countsUnknown: true },
+  'omitted target': { afterTick: 'first row', countsUnknown: true, remedy: JOIN_TARGETS },
+  'allowing target': { afterTick: 'last row', afterCross: 'last row', remedy: JOIN_TARGETS },
   'chart in the configured namespace': { afterTick: 'first row', afterCross: 'first row', remedy: LIST_TARGETS },
   'other target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
   'absent target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
@@ -106,7 +112,7 @@ export function* tryReadings<T>(
   known: readonly T[],
   guesses: readonly Guess[],
 ): Task<TriedReadings<T>> {
-  const tried = guesses.slice(0, INPUT_LIMITS.alternatives)
+  const tried = guesses.slice(0, INPUT_LIMITS.readings)
   const readings = yield* concatTask(tried, function* (guess) {
     const results = yield* mapTask(yield* guess(), function* (reading) {
       const result = yield* ask(reading.cluster)

@@ -1,6 +1,7 @@
 /** Renders a chart with each of its values files that no application or configuration installs. */
 
-import { memoize } from '../../../base/memoize.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import type { Chart } from '../../../helm/render/chart.ts'
 import {
@@ -10,69 +11,82 @@ import {
   toReleaseOptions,
   withValuesFiles,
 } from '../../charts/chart-target.ts'
-import { findShareOfKeys, isValuesFileOf } from '../../charts/values-files.ts'
-import { isInsideFolder, relativePath } from '../../files/paths.ts'
+import { isValuesFileOf } from '../../charts/values-files.ts'
+import { isInsideFolder, relativePath, toFolderPrefix } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { joinTargets } from '../../target-selection/joined-targets.ts'
-import { isPlain } from '../../targets/target.ts'
+import { isPlain, type Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
 import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
-import { extendRowName, type Guess, type Reading } from './reading.ts'
+import { extendRowName, type Guess } from './reading.ts'
 
-/** Each values file is rendered once, and replaces its release in all rows that have it. */
-export function guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Guess[]> {
-  const countEnds = (target: ChartTarget) => listEndsIn(target, context.query.participants).length
+/** A release with one of its values files. */
+interface Variant {
+  release: ChartTarget
+  file: SourceFile
+  deploy(): Task<ChartTarget>
+}
+
+/** Files with the same name in several charts, such as values-prod.yaml, are for one environment. So they are tried together. */
+export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Guess[]> {
+  const { snapshot, query } = context
+  const releases = new Set(rows.flatMap(({ cluster }) => cluster.targets.filter(isChart)))
+  const variants = yield* concatTask(releases, release => listValuesVariantsOf(context, release))
+  const countEnds = (target: ChartTarget) => listEndsIn(target, query.participants).length
   // The smallest row has the shortest name.
   const sortedRows = rows.toSorted((a, b) => a.cluster.targets.length - b.cluster.targets.length)
-  return concatTask(new Set(rows.flatMap(({ cluster }) => cluster.targets.filter(isChart))), function* (release) {
-    return (yield* listValuesVariantsOf(context, release)).map(
-      ({ path, deploy }) =>
-        function* () {
+  const validVariants = variants.filter(({ file }) => !hasSyntaxError(file))
+  return Array.from(
+    groupBy(validVariants, variant => nameValuesFile(variant, snapshot)),
+    ([name, alike]) =>
+      function* () {
+        const replacements = new Map<Target, ChartTarget>()
+        for (const { release, deploy } of alike) {
           const variant = yield* deploy()
           // Values that remove or rename an end are about another question.
-          if (countEnds(variant) < countEnds(release)) return []
-          return sortedRows
-            .filter(({ cluster }) => cluster.targets.includes(release))
-            .map(row => replaceRelease(row, release, { variant, path }, context.snapshot))
-        },
-    )
-  })
+          if (countEnds(variant) >= countEnds(release)) replacements.set(release, variant)
+        }
+        return sortedRows
+          .filter(({ cluster }) => cluster.targets.some(target => replacements.has(target)))
+          .map(({ name: rowName, cluster }) => ({
+            type: 'values file',
+            title: extendRowName(rowName, name),
+            original: { cluster, name: extendRowName(rowName, 'the default values') },
+            cluster: joinTargets(
+              snapshot,
+              cluster.targets.map(target => replacements.get(target) ?? target),
+              cluster.parts,
+            ),
+          }))
+      },
+  )
 }
 
-function replaceRelease<T>(
-  { name, cluster }: Row<T>,
-  release: ChartTarget,
-  { variant, path }: { variant: ChartTarget; path: string },
-  snapshot: Snapshot,
-): Reading {
-  const { targets, parts } = cluster
-  const { folder } = release.chart
-  const isObvious = targets.length === 1 && isInsideFolder(path, folder)
-  return {
-    type: 'values file',
-    title: extendRowName(name, isObvious ? relativePath(folder, path) : snapshot.nameOf(path)),
-    original: { cluster, name: extendRowName(name, 'the default values') },
-    cluster: joinTargets(
-      snapshot,
-      targets.map(target => (target === release ? variant : target)),
-      parts,
-    ),
-  }
+function nameValuesFile({ release, file }: Variant, { nameOf }: Snapshot): string {
+  const prefix = toFolderPrefix(release.chart.folder)
+  return prefix !== '' && file.path.startsWith(prefix) ? file.path.slice(prefix.length) : nameOf(file.path)
 }
+
+/** A file with "{{" can be the template of another tool, and is then not for Helm as it is. */
+export const hasSyntaxError = memoizeByObject(
+  (file: SourceFile): boolean =>
+    !file.text().includes('{{') && file.stream().documents.some(({ document }) => document.problems.length > 0),
+)
 
 /** Lists the other values files of a release. A configured chart has none, because the user has stated its values. */
-export function* listValuesVariantsOf<T>({ snapshot, options }: QueryContext<T>, target: ChartTarget) {
+export function* listValuesVariantsOf<T>({ snapshot, options }: QueryContext<T>, target: ChartTarget): Task<Variant[]> {
   const { charts } = yield* snapshot.targets()
   const chart = charts.find(({ path, isNamed }) => path === target.path && !isNamed)
   if (!chart) return []
   const { release, namespace, set } = target
-  return (yield* listUnusedValuesFiles(chart, snapshot)).map(({ path }) => ({
-    path,
+  return (yield* listUnusedValuesFiles(chart, snapshot)).map(file => ({
+    release: target,
+    file,
     deploy: () =>
-      withValuesFiles(chart, [path], snapshot.project()).deploy({
+      withValuesFiles(chart, [file.path], snapshot.project()).deploy({
         ...toReleaseOptions(options),
         release,
         namespace,
@@ -92,21 +106,22 @@ function* listUnusedValuesFiles({ chart }: InstallableChart, snapshot: Snapshot)
   )
 }
 
+const isNamedAfter = (file: SourceFile, { name }: Chart, { nameOf }: Snapshot): boolean =>
+  hasNameAsWords(nameOf(file.path), name)
+
+const fits = (file: SourceFile, chart: Chart, snapshot: Snapshot): boolean =>
+  isValuesFileOf(chart, file, snapshot.project(), isNamedAfter(file, chart, snapshot))
+
 const listFittingFiles = (snapshot: Snapshot) =>
   memoize((chart: Chart) =>
     snapshot
       .project()
-      .files.filter(
-        file => isValuesFileOf(chart, file, snapshot.project()) && !isSamplePath(relativePath(chart.folder, file.path)),
-      ),
+      .files.filter(file => fits(file, chart, snapshot) && !isSamplePath(relativePath(chart.folder, file.path))),
   )
 
-/** Most charts read `image` and `service`. So a file outside of them is for the chart that its path names, or else that fits best. */
-function isMeantFor(chart: Chart, file: SourceFile, allCharts: readonly Chart[], snapshot: Snapshot): boolean {
-  if (isInsideFolder(file.path, chart.folder)) return true
-  const fitting = allCharts.filter(each => isValuesFileOf(each, file, snapshot.project()))
-  const named = fitting.filter(({ name }) => hasNameAsWords(snapshot.nameOf(file.path), name))
-  const scoreOf = (each: Chart) => (named.length > 0 ? each.name.length : findShareOfKeys(each, file))
-  const candidates = named.length > 0 ? named : fitting
-  return candidates.includes(chart) && candidates.every(each => scoreOf(each) <= scoreOf(chart))
-}
+/** Most charts read `image` and `service`. So a file outside of them is only for the chart with the longest name that its path has, if any. */
+const isMeantFor = (chart: Chart, file: SourceFile, allCharts: readonly Chart[], snapshot: Snapshot): boolean =>
+  isInsideFolder(file.path, chart.folder) ||
+  allCharts
+    .filter(each => isNamedAfter(file, each, snapshot))
+    .every(({ name }) => isNamedAfter(file, chart, snapshot) && name.length <= chart.name.length)
