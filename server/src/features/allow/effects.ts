@@ -17,8 +17,9 @@ import type { Comparison } from '../diff/comparison.ts'
 import { diffEdit, type EditDiff } from '../diff/diff.ts'
 import { addNewEntries, mapDiffLocations, mergeDiffs } from '../diff/merge.ts'
 import type { NamedRelease } from '../diff/values-files.ts'
+import { findEditScope } from './edit-scope.ts'
 import type { ProposedEdit } from './proposed-edit.ts'
-import { findEditScope, type Question } from './question.ts'
+import type { Question } from './question.ts'
 
 interface EffectSearch {
   /** The unedited files. */

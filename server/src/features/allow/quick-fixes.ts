@@ -4,7 +4,7 @@ import { formatKindAndName } from '../../objects/changes.ts'
 import { findCauses } from '../../workspace/answers/mistakes.ts'
 import { chooseFix } from '../../workspace/target-selection/admitted.ts'
 import { mustWithholdFixes } from '../fix/half-item-guard.ts'
-import type { EditScope } from './question.ts'
+import type { EditScope } from './edit-scope.ts'
 
 /** Puts the quick fixes of `check` first among the candidate edits, if errors in policies cause the denial. */
 export function* withQuickFixes(denial: Denial, scope: EditScope): Task<Denial> {

@@ -9,9 +9,9 @@ import type { FindDependents } from '../../workspace/dependents/dependents.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findGeneratedRole } from '../markers/generated-roles.ts'
+import type { EditScope } from './edit-scope.ts'
 import { isMarkedAsGenerated, lacksItsMarkers } from './generated-files.ts'
 import type { ProposedEdit } from './proposed-edit.ts'
-import type { EditScope } from './question.ts'
 
 interface RefusalContext {
   /** The unedited files. */

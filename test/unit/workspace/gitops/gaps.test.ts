@@ -103,7 +103,7 @@ for (const [title, objects, request, expected] of CASES) {
 
 test('A folder that only adds a gap joins no row, but makes the answer uncertain', () => {
   const [answer] = open({ 'charts/all.yaml': NOTES, 'apps/all.yaml': join(PODS, DENY('notes')) }).explain(CONNECTION)
-  assert.deepEqual([answer?.word, answer?.likely, answer?.targets], ['Depends', 'Denied', ['apps/all.yaml']])
+  assert.deepEqual([answer?.word, answer?.likely, answer?.table], ['Depends', 'Denied', undefined])
 })
 
 test('A Kyverno rule in another folder joins the row', () =>

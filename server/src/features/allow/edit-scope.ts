@@ -1,0 +1,300 @@
+/**
+ * Selects the installation that `allow` edits. If several deny the request, such as the dev and the prod overlay, each
+ * edit is for one of them.
+ */
+
+import type { CandidateEdit, Denial } from '../../analyzers/contract/candidate-edit.ts'
+import type { Participant } from '../../analyzers/contract/reads.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { canScopeHold, failsInRealTool, mistakeOf } from '../../cluster/gap.ts'
+import { prepareQuery } from '../../workspace/answers/ask.ts'
+import type { QueryContext } from '../../workspace/answers/context.ts'
+import { nameRows } from '../../workspace/answers/evaluate-rows.ts'
+import { findSourcePaths } from '../../workspace/answers/origins.ts'
+import { findDisabledParts, type Toggle } from '../../workspace/answers/readings/toggles.ts'
+import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
+import { fileOfText } from '../../workspace/files/source-file.ts'
+import type { Cluster } from '../../workspace/snapshot/cluster.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
+import type { Mistake } from '../../workspace/target-selection/admitted.ts'
+import type { TargetSelection } from '../../workspace/target-selection/clusters.ts'
+import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
+import { addTarget, type JoinedTargets, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { listParticipants } from '../../workspace/target-selection/participants.ts'
+import { hasParticipant, mayHaveParticipant } from '../../workspace/target-selection/query.ts'
+import { toResource } from '../../workspace/targets/resource.ts'
+import { isEntryPoint, type Target } from '../../workspace/targets/target.ts'
+import {
+  askForDenial,
+  createDenialQuery,
+  type DenyingInstallation,
+  findQuestionAnalyzer,
+  listBlamedObjects,
+  type Question,
+  questionAfterEdits,
+} from './question.ts'
+
+/** The cluster in which a question is evaluated, with the information needed to place edits in it. */
+export interface EditScope {
+  candidate: JoinedTargets
+  /** The namespace for objects that do not specify a namespace. */
+  namespace: string
+  /** The targets that the user selected explicitly. */
+  selected: readonly Target[]
+  /**
+   * False if the files have no objects relevant to the requests, or lack their service account. New objects are then
+   * only printed.
+   */
+  canEditFiles: boolean
+  /** The reason of a build that fails, and that may have the policies which allow the requests. */
+  failedBuild: string | undefined
+  /** True if other clusters have the same service account or connection endpoints. */
+  hasAlternatives: boolean
+  /** Checks whether there are alternative clusters and all of them deny the question. */
+  areAllAlternativesDenied(): boolean
+  /** Returns the denial for the question's first denied request. */
+  findDenial(): Denial | undefined
+  /** Like `findDenial`, for other requests of the same sender. */
+  findDenialOf(request: Request): Denial | undefined
+  /** Like `findDenial`, if these mistakes were fixed. */
+  findDenialWithout(fixed: readonly Mistake[]): Denial | undefined
+  /** The errors in policies, roles and bindings. */
+  listMistakes(): readonly Mistake[]
+}
+
+/** A question, with the result of its target selection. */
+interface PreparedQuestion {
+  snapshot: Snapshot
+  question: Question
+  options: ExplainOptions
+  selection: TargetSelection
+  context: QueryContext<Denial | undefined>
+}
+
+/** Runs target selection for a question, as `explain` does. */
+function* prepareQuestion(
+  snapshot: Snapshot,
+  question: Question,
+  options: ExplainOptions,
+  isInstallationKnown = false,
+): Task<PreparedQuestion> {
+  const context = yield* prepareQuery(snapshot, createDenialQuery(question, options, isInstallationKnown), options)
+  return { snapshot, question, options, selection: context.selection, context }
+}
+
+/**
+ * Binds a question to one cluster, so that the search for edits can evaluate it there. Objects without a namespace are
+ * placed in `namespace`, which defaults to the most likely one.
+ */
+function toEditScope(
+  prepared: PreparedQuestion,
+  candidate: JoinedTargets,
+  namespace = prepared.context.namespacesFor(candidate)[0] as string,
+): EditScope {
+  const { snapshot, question, options, selection, context } = prepared
+  const hasAlternatives = new Set(selection.likeliest.map(identifyInstallation)).size > 1
+  const isDeniedIn = (cluster: JoinedTargets) => toEditScope(prepared, cluster).findDenial() !== undefined
+  const findDenialIn = (cluster: Cluster) => askForDenial(cluster.appliedTo(namespace), question, options, snapshot)
+  const accounts = listParticipants(question.requests[0]).filter(({ type }) => type === 'account')
+  const canEditFiles = !selection.isEmpty && accounts.every(account => isAccountOf(candidate, account))
+  return {
+    candidate,
+    namespace,
+    selected: selection.selected,
+    hasAlternatives,
+    areAllAlternativesDenied: () => hasAlternatives && selection.likeliest.every(isDeniedIn),
+    canEditFiles,
+    failedBuild: findFailedBuild([...candidate.targets, ...(canEditFiles ? [] : selection.failed)], question),
+    findDenial: () => findDenialIn(context.admittedIn(candidate).accepted),
+    findDenialOf: request =>
+      askForDenial(
+        context.admittedIn(candidate).accepted.appliedTo(namespace),
+        { requests: [request] },
+        options,
+        snapshot,
+      ),
+    findDenialWithout: fixed => findDenialIn(context.admittedIn(candidate).without(fixed)),
+    listMistakes: () => context.admittedIn(candidate).mistakes,
+  }
+}
+
+function findFailedBuild(targets: readonly Target[], question: Question): string | undefined {
+  const namespaces = listRequestNamespaces(question.requests[0])
+  const read = {
+    kinds: listPolicyKinds(findQuestionAnalyzer(question).id),
+    ...(namespaces.length > 0 && { namespaces }),
+  }
+  const [failure] = targets.flatMap(({ gaps }) =>
+    gaps.filter(gap => mistakeOf(gap) && canScopeHold(gap.scope, read) && failsInRealTool(gap, gaps)),
+  )
+  return failure?.reason
+}
+
+/** Rows that only differ in the plain files that join an installation are not alternatives of it. */
+const identifyInstallation = ({ targets }: JoinedTargets): string =>
+  targets.flatMap(({ source, path }, i) => (i === 0 || source !== 'files' ? path : [])).join()
+
+/** Checks whether the cluster has or may have a service account. Every namespace has the account "default". */
+const isAccountOf = ({ targets }: JoinedTargets, account: Participant): boolean =>
+  account.name === 'default' ||
+  targets.some(target => hasParticipant(target, account) || mayHaveParticipant(target, account))
+
+/**
+ * Rebuilds the cluster that denied a question (`question.copy`) from possibly edited files. Edits recreate all charts
+ * and overlays, so the cluster is recognized by their paths. `printedDocuments` are new objects that fit into no file;
+ * they count as applied.
+ */
+export function* findEditScope(
+  edit: { snapshot: Snapshot; printed: readonly string[]; candidateEdits?: readonly CandidateEdit[] },
+  originalQuestion: Question,
+  options: ExplainOptions,
+): Task<EditScope> {
+  const { snapshot, printed: printedDocuments, candidateEdits = [] } = edit
+  const question = questionAfterEdits(originalQuestion, candidateEdits)
+  const { copy } = question
+  const preparedQuestion = yield* prepareQuestion(snapshot, question, options, copy !== undefined)
+  const closestCluster = findClosestCluster(preparedQuestion)
+  const toggles = copy?.toggleTitle === undefined ? [] : yield* togglesIn(closestCluster, question, snapshot)
+  const cluster = toggles.find(({ title }) => title === copy?.toggleTitle)?.cluster ?? closestCluster
+  const { namespace, canEditFiles, failedBuild } = toEditScope(preparedQuestion, closestCluster)
+  return {
+    ...toEditScope(preparedQuestion, withPrintedDocuments(cluster, printedDocuments, snapshot), namespace),
+    canEditFiles,
+    failedBuild,
+  }
+}
+
+/** Finds the cluster with the most targets of `question.copy`. An added row is gone once an edit allows it, so it is rebuilt. */
+function findClosestCluster({ snapshot, question, selection }: PreparedQuestion): JoinedTargets {
+  const isOfCopy = (target: Target) => question.copy?.targetIds.has(identifyTarget(target))
+  const countShared = ({ targets }: JoinedTargets) => new Set(targets.filter(isOfCopy).map(identifyTarget)).size
+  const addedClusters = [...selection.addable, ...selection.releases]
+    .filter(isOfCopy)
+    .flatMap(target => selection.clusters.map(cluster => addTarget(snapshot, cluster, target)))
+  // An entry point can deny by itself, while an earlier row adds a policy to it that allows the connection.
+  const entryPointsAlone = selection.likeliest.filter(({ targets }) =>
+    targets.every(target => isEntryPoint(target) && isOfCopy(target)),
+  )
+  const clusters = [...entryPointsAlone, ...selection.clusters, ...addedClusters]
+  const closest = clusters.reduce((best, next) => (countShared(next) > countShared(best) ? next : best))
+  const present = closest.targets.filter(({ path }) => !question.copy?.absentPaths?.includes(path))
+  return present.length < closest.targets.length ? joinTargets(snapshot, present, closest.parts) : closest
+}
+
+const withPrintedDocuments = (
+  cluster: JoinedTargets,
+  documents: readonly string[],
+  snapshot: Snapshot,
+): JoinedTargets =>
+  documents.length > 0
+    ? joinTargets(snapshot, [...cluster.targets, targetOfDocuments(documents)], cluster.parts)
+    : cluster
+
+function targetOfDocuments(documents: readonly string[]): Target {
+  const objects = fileOfText({ uri: '', text: documents.join('---\n') }).objects()
+  return { source: 'output', path: '', files: new Set(), resources: objects.map(toResource), gaps: [], assumptions: [] }
+}
+
+function* togglesIn(cluster: JoinedTargets, question: Question, snapshot: Snapshot): Task<Toggle[]> {
+  return (yield* findDisabledParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).toggles
+}
+
+/** Finds the alternative installations that deny the requests, such as the overlays dev and prod, most likely first. */
+export function* findDenyingInstallations(
+  snapshot: Snapshot,
+  question: Question,
+  options: ExplainOptions,
+): Task<DenyingInstallation[]> {
+  const preparedQuestion = yield* prepareQuestion(snapshot, question, options)
+  const { selection, context } = preparedQuestion
+  const denyingCopies = yield* flatMapTask(selection.likeliest, cluster =>
+    toDenyingCopy(toEditScope(preparedQuestion, cluster), snapshot).map(copy => ({
+      ...copy,
+      ...describeReading(cluster, context),
+    })),
+  )
+  if (denyingCopies.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy')
+    return distinctCopies(denyingCopies, selection)
+
+  // A user who asks for an edit has seen a denial, so assume that a policy that is disabled in the files is enabled in
+  // the real cluster.
+  const copiesWithPolicyEnabled = yield* mapTask(selection.likeliest, function* (selectedCluster) {
+    const { namespace } = toEditScope(preparedQuestion, selectedCluster)
+    const copies = (yield* togglesIn(selectedCluster, question, snapshot)).flatMap(({ title, cluster }) =>
+      toDenyingCopy(toEditScope(preparedQuestion, cluster, namespace), snapshot).map(copy => ({
+        ...copy,
+        toggleTitle: title,
+      })),
+    )
+    return copies.slice(0, 1)
+  })
+  return distinctCopies(copiesWithPolicyEnabled.flat(), selection)
+}
+
+/** Says how a cluster differs from what target selection finds, so that it can be rebuilt after an edit. */
+function describeReading<T>(
+  cluster: JoinedTargets,
+  { selection, readings }: QueryContext<T>,
+): Partial<DenyingInstallation> {
+  const reading = readings.get(cluster)
+  if (!reading?.isAdded) return {}
+  const placed = cluster.targets.filter(isChart)
+  const others = selection.releases.filter(({ path }) => !placed.some(release => release.path === path))
+  return { ownReleases: [...placed, ...others], absentPaths: reading.absentPaths }
+}
+
+/** Describes a denying cluster as a `DenyingInstallation`. Returns [] if the cluster allows the requests. */
+function toDenyingCopy({ candidate: cluster, findDenial }: EditScope, { nameOf }: Snapshot): DenyingInstallation[] {
+  const denial = findDenial()
+  if (!denial) return []
+  const paths = cluster.targets.map(({ path }) => path)
+  const denyingTargetPath = findSourcePaths(listBlamedObjects(denial), cluster).find(path => paths.includes(path))
+  const name = nameOf(denyingTargetPath ?? paths[0] ?? '')
+  return [{ name, paths: new Set(paths), targetIds: new Set(cluster.targets.map(identifyTarget)) }]
+}
+
+/** Identifies a target across edits. The path is not enough for a chart, which can have a row for each of two namespaces. */
+const identifyTarget = (target: Target) => (isChart(target) ? `${target.path} ${target.namespace}` : target.path)
+
+/** Rows that share the target at fault need only one edit. */
+const distinctCopies = (copies: readonly DenyingInstallation[], { releases }: TargetSelection): DenyingInstallation[] =>
+  distinctBy(copies, ({ name }) => name).map(copy => ({ ownReleases: releases, ...copy, releases }))
+
+/** Resolves an account's short name in the first installation that denies the request, or else in the first. */
+export function* resolveAccount(request: Request, snapshot: Snapshot, options: ExplainOptions): Task<Request> {
+  if (!('verb' in request) || !request.hasUnknownAccountNamespace) return request
+  const prepared = yield* prepareQuestion(snapshot, { requests: [request] }, options)
+  const resolved = prepared.selection.likeliest.map(cluster => ({
+    cluster,
+    request: withAccountOf(cluster.targets, request),
+  }))
+  const denied = resolved.find(({ cluster, request }) =>
+    toEditScope({ ...prepared, question: { requests: [request] } }, cluster).findDenial(),
+  )
+  return (denied ?? resolved[0])?.request ?? request
+}
+
+/**
+ * Returns the names of the charts, overlays and folders that still deny the requests after an edit, in any row.
+ */
+export function* findOtherDenyingTargets(
+  { snapshot, printed }: { snapshot: Snapshot; printed: readonly string[] },
+  question: Question,
+  options: ExplainOptions,
+): Task<string[]> {
+  const prepared = yield* prepareQuestion(snapshot, question, options)
+  const rowNames = nameRows(prepared.context)
+  return yield* flatMapTask([...prepared.selection.clusters.entries()], ([i, cluster]) => {
+    const { namespace } = toEditScope(prepared, cluster)
+    const scope = toEditScope(prepared, withPrintedDocuments(cluster, printed, snapshot), namespace)
+    // If the edited target still denies, it does so together with other files.
+    return toDenyingCopy(scope, snapshot).map(({ name }) =>
+      name === question.copy?.name ? (rowNames[i] ?? name) : name,
+    )
+  })
+}
