@@ -10,6 +10,9 @@ import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
 
 const REQUEST = 'shop-web -> shop-db 5432'
 
+/** The port in envs/prod.yaml would be another reading, which denies REQUEST. */
+const SAME_PORT = { 'envs/prod.yaml': 'db: {}\n' }
+
 const rulesIn = (steps: readonly TraceStep[] = []): TraceStep[] =>
   steps.flatMap(step =>
     step.role === 'rule' && step.result === 'match' && step.path.includes('ingress') ? step : rulesIn(step.steps),
@@ -17,7 +20,7 @@ const rulesIn = (steps: readonly TraceStep[] = []): TraceStep[] =>
 
 for (const where of ['node', 'browser'] as const) {
   test(`${where}: an open template is enabled, and answers follow unsaved edits of the chart`, async () => {
-    const { explain, edit, placeOf } = await openChart({}, where)
+    const { explain, edit, placeOf } = await openChart(SAME_PORT, where)
     const { allowed, targets, assumptions, trace } = await explain(POLICY, REQUEST)
     assert.deepEqual([allowed, targets], [true, ['shop']])
     assert.match(assumptions.join(), /^chart shop with values.yaml \+ networkPolicy.enabled=true/)
@@ -55,6 +58,7 @@ for (const where of ['node', 'browser'] as const) {
 
 test('A new chart is read with all of its files', async () => {
   const { current, save, explain } = await openChart({
+    ...SAME_PORT,
     'new/values.yaml': 'a: 1\n',
     'new/templates/role.txt': '{{ fail "no" }}',
   })
@@ -148,7 +152,7 @@ test('A name that a template prints cannot be renamed', async () => {
 })
 
 test('An expectation in a template is about its chart', async () => {
-  const { problems, edit } = await openChart()
+  const { problems, edit } = await openChart(SAME_PORT)
   edit(POLICY, 'spec:', `# expect: ${REQUEST} => allowed\n# expect: shop-web -> shop-db 80 => denied\nspec:`)
   // The default values disable the policy, so everything is allowed.
   assert.deepEqual(await problems(POLICY), ['7 expect/unmet'])

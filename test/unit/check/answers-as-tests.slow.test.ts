@@ -1,4 +1,5 @@
 /** Every definite answer can be a test: Add as Test writes a line that is met, and every other answer fails. */
+
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,6 +9,7 @@ import { runSync } from '../../../server/src/base/task.ts'
 import { ANSWER_WORDS, listConfiguredExpectations } from '../../../server/src/config/expectations.ts'
 import { checkConfiguredExpectations } from '../../../server/src/features/check/diagnostics.ts'
 import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
+import { toExpectedWord } from '../../../server/src/features/query/comments/answer-words.ts'
 import { proposeExpectation } from '../../../server/src/features/query/comments/to-expectation.ts'
 import { explainInput } from '../../../server/src/features/query/explain.ts'
 import { fileOfText } from '../../../server/src/workspace/files/source-file.ts'
@@ -52,7 +54,8 @@ function addAsTest(request: string, snapshot: Snapshot, faults: string[]): strin
   const [shown, ...others] = explainInput(request, snapshot, {})
   // An expectation is about all audit policies of a project, so there is none if they disagree.
   const hasOtherVerdict = others.some(({ kind, verdict }) => kind === shown?.kind && verdict !== shown.verdict)
-  if (!shown || shown.word === 'Depends' || shown.word === 'Does not load' || hasOtherVerdict) return undefined
+  if (!shown || toExpectedWord(shown) === 'depends' || shown.word === 'Does not load' || hasOtherVerdict)
+    return undefined
   const proposal = runSync(proposeExpectation(request, shown, snapshot, {}))
   const line = proposal && 'expectation' in proposal ? proposal.expectation : undefined
   if (line === undefined || line.includes('→') || listRulesOfProblems(line, snapshot).length > 0) {

@@ -31,6 +31,7 @@ export interface FileGroup {
   findWorkTree?: SnapshotSettings['findWorkTree']
   testDataSettings?: TestDataSettings | undefined
   pathFromConfiguration?: SnapshotSettings['pathFromConfiguration']
+  isIgnored?: SnapshotSettings['isIgnored']
   namespacesByFile?: SnapshotSettings['namespacesByFile']
   discoveredCharts?: SnapshotSettings['discoveredCharts']
 }
@@ -58,6 +59,7 @@ export function openFileGroup(
     ...group.testDataSettings,
     chosenNamespace: given.namespace,
     isNamespaceChosen: given.isNamespaceChosen,
+    isIgnored: group.isIgnored,
     namespacesByFile: group.namespacesByFile,
     discoveredCharts: group.discoveredCharts,
     targets: group.definitions,
@@ -88,6 +90,7 @@ export function openGroupsAsCluster(
   const mergedGroup = {
     ...mergeConfigurations(groups, cliOptions),
     input: groups[0]?.input,
+    isIgnored: groups[0]?.isIgnored,
     findWorkTree: groups[0]?.findWorkTree,
     testDataSettings: groups[0]?.testDataSettings,
     pathFromConfiguration: groups[0]?.pathFromConfiguration,

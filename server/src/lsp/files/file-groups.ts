@@ -50,6 +50,7 @@ export function createFileGroup(
     ...repositorySettings,
     root: resolvePath(configurationUri, '..'),
     assumeEmpty: configuration?.config.assumeEmpty,
+    isIgnored: configuration?.ignores,
     targets: definitions.length > 0 ? definitions : undefined,
   }
   const pendingChanges = new Map<string, SourceFile | undefined>()

@@ -86,24 +86,17 @@ export function mergeByCluster(base: Dict, overrides: readonly Dict[]): Dict[] {
     })
     return new Map([...layers, ...last].reduce(mergeValueLayers, base)).set(SELECTOR, { value: selector.join() })
   }
-  // The cluster of Argo CD itself has a known name, and stands for all.
-  const ofBase = overrides.filter(
-    override =>
-      !readClusterSelector(override) && CLUSTER_KEYS.some(key => override.get(key)?.value === base.get(key)?.value),
-  )
-  const narrower = overrides
-    .filter(override => !ofBase.includes(override))
-    .flatMap(override => {
-      const selector = readClusterSelector(override)
-      if (!selector) {
-        const name = CLUSTER_KEYS.map(key => override.get(key)?.value).find(value => typeof value === 'string')
-        const term = `name=${name?.replace(/^https?:\/\/|[,/]/g, '')}`
-        return name === undefined ? [] : [mergeFor(joinSelectors(baseSelector, [term]), [override])]
-      }
-      const isNew = !isNarrowerOrEqual(baseSelector, selector) && canSelectorsOverlap(baseSelector, selector)
-      return isNew ? [mergeFor(joinSelectors(baseSelector, selector))] : []
-    })
-  return [mergeFor(baseSelector, ofBase), ...narrower]
+  const narrower = overrides.flatMap(override => {
+    const selector = readClusterSelector(override)
+    if (!selector) {
+      const name = CLUSTER_KEYS.map(key => override.get(key)?.value).find(value => typeof value === 'string')
+      const term = `name=${name?.replace(/^https?:\/\/|[,/]/g, '')}`
+      return name === undefined ? [] : [mergeFor(joinSelectors(baseSelector, [term]), [override])]
+    }
+    const isNew = !isNarrowerOrEqual(baseSelector, selector) && canSelectorsOverlap(baseSelector, selector)
+    return isNew ? [mergeFor(joinSelectors(baseSelector, selector))] : []
+  })
+  return [mergeFor(baseSelector), ...narrower]
 }
 
 interface PlacedPart {

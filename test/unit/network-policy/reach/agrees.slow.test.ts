@@ -44,7 +44,10 @@ function assertAgrees(texts: SourceText[]): void {
         const [answer] = explain(asked)
         assert(answer?.kind === 'network-policy')
         if (isDecidedByPolicyWithoutNamespace(found, answer.outcome) && saysItIsIncomplete(found)) continue
-        const { allowed, byPolicies } = answer.outcome
+        const { byPolicies, dependsOn } = answer.outcome
+        // An error in a policy makes a whole list uncertain, and not its cells.
+        const hasSameDoubt = answer.likely === 'Allowed' && dependsOn.every(reason => found.dependsOn.includes(reason))
+        const allowed = hasSameDoubt || answer.outcome.allowed
         const about = `${JSON.stringify(ends)} ${protocol} ${port}`
         assert.equal(allows(verdict, asked), allowed, about)
         const rules = byPolicies.flatMap(({ direction, policy, effect, rule }) =>

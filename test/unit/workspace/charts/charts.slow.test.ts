@@ -255,8 +255,8 @@ metadata: { name: {{ .Release.Name }} }
   const workspace = openWorkspace([...inFolder('shop', SHOP), ...inFolder('blog', blog)])
   const answerTo = (request: string) =>
     workspace.explain(request).map(one => [one.verdict.split(/:| at/)[0], one.targets])
-  it('only those are asked that have what the question names', () => {
-    assert.deepEqual(answerTo('eu/blue-shop-web -> eu/blue-shop-db 80'), [['Allowed', ['shop']]])
+  it('those that have what the question names are asked first', () => {
+    assert.deepEqual(answerTo('eu/blue-shop-web -> eu/blue-shop-db 80'), [['Depends on the installation', ['shop']]])
     assert.deepEqual(answerTo('eu/shop-web -> eu/blog 80'), [['Denied', ['blog', 'shop']]])
   })
   it('each is a target', () => {

@@ -62,10 +62,10 @@ test('The generator "merge" overrides the parameters with the same keys, and add
   assert.deepEqual(allowedNamespaces(files, ['a-dev', 'b-dev', 'b-test', 'b-prod', 'c-test']), ['a-dev', 'b-prod'])
 })
 
-test('The generator "merge" overrides the values of the assumed cluster', () => {
+test('The generator "merge" overrides the values of one cluster, and the others keep theirs', () => {
   const generators = '{clusters: {values: {team: shop}}}, {list: {elements: [{name: in-cluster, values.team: blog}]}}'
   const files = withSet(`{merge: {mergeKeys: [name], generators: [${generators}]}}`, '{{values.team}}')
-  assert.deepEqual(allowedNamespaces(files, ['shop', 'blog']), ['blog'])
+  assert.deepEqual(allowedNamespaces(files, ['shop', 'blog', 'mall']), ['shop', 'blog'])
 })
 
 test('A chart that prints Applications is an entry point', () => {

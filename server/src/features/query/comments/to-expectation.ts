@@ -63,8 +63,8 @@ export function* proposeExpectation(
   options: CheckOptions,
   ask: Answerer = createAnswerer(snapshot, options),
 ): Task<{ expectation: string } | { error: string } | undefined> {
-  if (shown.word === 'Depends') return undefined
   const word = toExpectedWord(shown)
+  if (word === 'depends') return undefined
   const line = yield* writeExpectedRequest(text, word, { ...options, snapshot })
   const error = yield* findError(line, word, ask)
   return error === undefined ? { expectation: `${line} => ${word}` } : { error }

@@ -61,7 +61,11 @@ const findModes = memoizeByObject((file: SourceFile) => {
   })
 })
 
-const listSettings = (snapshot: Snapshot) => snapshot.project().files.flatMap(findModes)
+const listSettings = (snapshot: Snapshot) =>
+  snapshot
+    .project()
+    .files.filter(({ uri }) => !snapshot.settings.isIgnored?.(uri))
+    .flatMap(findModes)
 
 /**
  * Returns a condition if a file of the row's cluster sets a mode that changes its verdict. This is a text search, because

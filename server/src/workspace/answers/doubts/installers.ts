@@ -5,7 +5,7 @@ import type { Task } from '../../../base/task.ts'
 import { type Gap, mayAddObjects } from '../../../cluster/gap.ts'
 import { type ChartTarget, isChart } from '../../charts/chart-target.ts'
 import { canPrintKind } from '../../charts/template-kinds.ts'
-import { relativePath } from '../../files/paths.ts'
+import { relativePath, resolvePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { listPolicyKinds } from '../../target-selection/contents.ts'
@@ -43,12 +43,11 @@ export function* findUnreadInstallers<T>({ snapshot, query }: QueryContext<T>, r
       const keys = listKeysOfPolicies(release, listPolicyKinds(query.analyzer.id))
       const setsKey = (text = '') => text.split(/\W+/).some(word => keys.includes(word))
       const { folder } = release.chart
-      const helmfile = helmfiles.find(
-        ({ path, text }) =>
-          !isSamplePath(relativePath(folder, path)) &&
-          namesChart(text(), folder.split('/').at(-1) ?? '') &&
-          (setsKey(text()) || (keys.length > 0 && text().includes('.gotmpl'))),
-      )
+      const helmfile = helmfiles
+        .filter(
+          each => !isSamplePath(relativePath(folder, each.path)) && namesChart(each, folder.split('/').at(-1) ?? ''),
+        )
+        .find(({ text }) => setsKey(text) || (keys.length > 0 && text.includes('.gotmpl')))
       const gaps = sets.filter(gap => canSetInstall(gap, release) && setsKey(gap.object?.document.text))
       if (!helmfile) return describeUnreadSources([], gaps, query.participants)
       const reason = `the values in ${snapshot.nameOf(helmfile.path)}`
@@ -57,17 +56,39 @@ export function* findUnreadInstallers<T>({ snapshot, query }: QueryContext<T>, r
   return conditions.slice(0, 1).map(condition => ({ ...condition, keepsVerdict: true }))
 }
 
-/** A helmfile can include others, which have any name. */
-function listHelmfiles({ files }: Snapshot): SourceFile[] {
-  const isHelmfile = ({ uri }: SourceFile) => findOtherToolByFileName(uri) === 'helmfile'
-  const allFiles = [...files.values()]
-  return allFiles.some(isHelmfile) ? allFiles.filter(file => isHelmfile(file) || /^releases:/m.test(file.text())) : []
+interface Helmfile {
+  path: string
+  /** The `chart` of each release. */
+  charts: readonly string[]
+  /** Its text, and that of the files which can add to its releases. */
+  text: string
 }
 
-/** Whether the `chart` of a release can be a folder with this name. A template there can take the name from elsewhere in the file. */
-const namesChart = (helmfile: string, name: string): boolean =>
-  Array.from(helmfile.matchAll(/\bchart: *["']?([^\n"'#,]*)/g), ([, chart = '']) => chart.trim()).some(chart =>
-    chart.includes('{{') ? helmfile.includes(name) : chart.split('/').includes(name) || /^[./]+$/.test(chart),
+/** A helmfile can include others, which have any name. */
+function listHelmfiles(snapshot: Snapshot): Helmfile[] {
+  const hasHelmfileName = ({ uri }: SourceFile) => findOtherToolByFileName(uri) === 'helmfile'
+  const allFiles = [...snapshot.files.values()]
+  if (!allFiles.some(hasHelmfileName)) return []
+  const helmfiles = allFiles.filter(file => hasHelmfileName(file) || /^(?:releases|templates):/m.test(file.text()))
+  return helmfiles.map(file => {
+    const charts = Array.from(file.text().matchAll(/\bchart: *["']?([^\n"'#,]*)/g), ([, chart = '']) =>
+      chart.replace(/[\s}]+$/, ''),
+    )
+    const valuesFiles = (file.text().match(/[\w./-]+\.ya?ml\b/g) ?? []).flatMap(
+      path => snapshot.project().fileAt(resolvePath(file.path, `../${path}`)) ?? [],
+    )
+    // The releases that fill in a template can be in any of the files.
+    const sources = [...(charts.some(isTemplate) ? helmfiles : [file]), ...valuesFiles]
+    return { path: file.path, charts, text: sources.map(source => source.text()).join('\n') }
+  })
+}
+
+const isTemplate = (chart: string): boolean => chart.includes('{{')
+
+/** Whether the `chart` of a release can be a folder with this name. */
+const namesChart = ({ charts, text }: Helmfile, name: string): boolean =>
+  charts.some(chart =>
+    isTemplate(chart) ? text.includes(name) : chart.split('/').includes(name) || /^[./]+$/.test(chart),
   )
 
 /** Lists the top-level values that the templates for these kinds read. */

@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import type { Chart } from '../../../helm/render/chart.ts'
+import { parseStream } from '../../../yaml/parse/stream.ts'
 import {
   type ChartTarget,
   type InstallableChart,
@@ -30,7 +31,7 @@ interface Variant {
   deploy(): Task<ChartTarget>
 }
 
-/** Files with the same name in several charts, such as values-prod.yaml, are for one environment. So they are tried together. */
+/** Files whose paths only differ in the chart, such as the values-prod.yaml of each, are for one environment. So they are tried together. */
 export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Guess[]> {
   const { snapshot, query } = context
   const releases = new Set(rows.flatMap(({ cluster }) => cluster.targets.filter(isChart)))
@@ -40,9 +41,10 @@ export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Ro
   const sortedRows = rows.toSorted((a, b) => a.cluster.targets.length - b.cluster.targets.length)
   const validVariants = variants.filter(({ file }) => !hasSyntaxError(file))
   return Array.from(
-    groupBy(validVariants, variant => nameValuesFile(variant, snapshot)),
-    ([name, alike]) =>
+    groupBy(validVariants, variant => identifyEnvironment(variant, snapshot)),
+    ([environment, alike]) =>
       function* () {
+        const [name = environment, ...otherNames] = new Set(alike.map(variant => nameValuesFile(variant, snapshot)))
         const replacements = new Map<Target, ChartTarget>()
         for (const { release, deploy } of alike) {
           const variant = yield* deploy()
@@ -53,7 +55,7 @@ export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Ro
           .filter(({ cluster }) => cluster.targets.some(target => replacements.has(target)))
           .map(({ name: rowName, cluster }) => ({
             type: 'values file',
-            title: extendRowName(rowName, name),
+            title: extendRowName(rowName, otherNames.length > 0 ? environment : name),
             original: { cluster, name: extendRowName(rowName, 'the default values') },
             cluster: joinTargets(
               snapshot,
@@ -65,15 +67,20 @@ export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Ro
   )
 }
 
+/** envs/prod/web.yaml and envs/prod/db.yaml are both "envs/prod/*.yaml". */
+const identifyEnvironment = (variant: Variant, snapshot: Snapshot): string =>
+  nameValuesFile(variant, snapshot).replace(variant.release.chart.name, '*')
+
 function nameValuesFile({ release, file }: Variant, { nameOf }: Snapshot): string {
   const prefix = toFolderPrefix(release.chart.folder)
   return prefix !== '' && file.path.startsWith(prefix) ? file.path.slice(prefix.length) : nameOf(file.path)
 }
 
-/** A file with "{{" can be the template of another tool, and is then not for Helm as it is. */
-export const hasSyntaxError = memoizeByObject(
-  (file: SourceFile): boolean =>
-    !file.text().includes('{{') && file.stream().documents.some(({ document }) => document.problems.length > 0),
+/** A file with "{{" outside of its comments can be the template of another tool, and is then not for Helm as it is. */
+export const hasSyntaxError = memoizeByObject((file: SourceFile): boolean =>
+  parseStream(file.text().replace(/^[ \t]*#.*/gm, '')).documents.some(
+    ({ document }) => !document.template && document.problems.length > 0,
+  ),
 )
 
 /** Lists the other values files of a release. A configured chart has none, because the user has stated its values. */
@@ -106,22 +113,35 @@ function* listUnusedValuesFiles({ chart }: InstallableChart, snapshot: Snapshot)
   )
 }
 
-const isNamedAfter = (file: SourceFile, { name }: Chart, { nameOf }: Snapshot): boolean =>
-  hasNameAsWords(nameOf(file.path), name)
+/** A chart is known by its name, and by the name of its folder. */
+const listNames = ({ name, folder }: Chart): string[] => [name, folder.split('/').at(-1) ?? ''].filter(Boolean)
 
-const fits = (file: SourceFile, chart: Chart, snapshot: Snapshot): boolean =>
-  isValuesFileOf(chart, file, snapshot.project(), isNamedAfter(file, chart, snapshot))
+const isNamedAfter = (file: SourceFile, chart: Chart, { nameOf }: Snapshot): boolean =>
+  listNames(chart).some(name => hasNameAsWords(nameOf(file.path), name))
+
+/** A file such as shop-prod.yaml or shop/prod.yaml can have any further keys. A folder shop-redis is another chart's. */
+function fits(file: SourceFile, chart: Chart, snapshot: Snapshot): boolean {
+  const folders = snapshot.nameOf(file.path).split('/')
+  const fileName = folders.pop() ?? ''
+  const isNamed = listNames(chart).some(name => folders.includes(name) || hasNameAsWords(fileName, name))
+  return isValuesFileOf(chart, file, snapshot.project(), isNamed && !folders.some(folder => folder.startsWith('.')))
+}
 
 const listFittingFiles = (snapshot: Snapshot) =>
   memoize((chart: Chart) =>
     snapshot
       .project()
-      .files.filter(file => fits(file, chart, snapshot) && !isSamplePath(relativePath(chart.folder, file.path))),
+      .files.filter(file => fits(file, chart, snapshot) && !isSamplePath(relativePath(chart.folder, file.path)))
+      .filter(({ uri }) => !snapshot.settings.isIgnored?.(uri)),
   )
 
-/** Most charts read `image` and `service`. So a file outside of them is only for the chart with the longest name that its path has, if any. */
-const isMeantFor = (chart: Chart, file: SourceFile, allCharts: readonly Chart[], snapshot: Snapshot): boolean =>
-  isInsideFolder(file.path, chart.folder) ||
-  allCharts
-    .filter(each => isNamedAfter(file, each, snapshot))
-    .every(({ name }) => isNamedAfter(file, chart, snapshot) && name.length <= chart.name.length)
+/**
+ * Most charts read `image` and `service`. So if the path of a file outside of them names charts that it fits, it is only for
+ * these. shop-db.yaml names the chart shop-db, and not shop.
+ */
+function isMeantFor(chart: Chart, file: SourceFile, allCharts: readonly Chart[], snapshot: Snapshot): boolean {
+  if (isInsideFolder(file.path, chart.folder)) return true
+  const named = allCharts.filter(each => isNamedAfter(file, each, snapshot) && fits(file, each, snapshot))
+  const hasLongerName = named.some(({ name }) => name !== chart.name && hasNameAsWords(name, chart.name))
+  return named.length === 0 || (named.includes(chart) && !hasLongerName)
+}
