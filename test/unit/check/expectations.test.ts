@@ -117,7 +117,9 @@ const cases: Case[] = [
     it: 'a connection that depends on something unknown',
     text: `# expect: shop/* -> shop/db 5432 => allowed\n# expect: shop/* -> shop/db 5432 => depends\n${NETWORK}`,
     others: [pod('db')],
-    unmet: ['allowed: Expected "allowed", but the answer is "Depends". It is allowed if shop/* has app=web.'],
+    unmet: [
+      'allowed: Expected "allowed", but the answer is "Depends". It is allowed if shop/* has app=web. Ingress rule 1 of shop/db allows it, from pods with app=web in shop.',
+    ],
   },
   {
     it: 'an audit policy that depends on a template',

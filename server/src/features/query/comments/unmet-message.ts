@@ -47,7 +47,13 @@ export function* describeUnmetExpectation(
   const isOnlyUncertain =
     !draft.mistakes && shown.likely !== undefined && toExpectedWord({ word: shown.likely }) === expected.text
   // The notes on an assumption say what happens without it, and how to settle it.
-  const isOpen = shown.word === 'Depends' && !shown.likely && !explanation.table && !gaps && !unknownName
+  const isOpen =
+    draft.kind === 'network-policy' &&
+    shown.word === 'Depends' &&
+    !shown.likely &&
+    !explanation.table &&
+    !gaps &&
+    !unknownName
   const notes = isOpen
     ? listSentences(shown, () => false)
         .slice(1)
