@@ -14,7 +14,7 @@ import type { ChartTarget, InstallableChart, ReleaseOptions } from '../../worksp
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { hasChangedPolicySets } from './compare.ts'
-import type { Comparison, Variants } from './comparison.ts'
+import type { Comparison, Variant, Variants } from './comparison.ts'
 import type { DiffSettings } from './settings.ts'
 import { describeUnread } from './uncompared-files.ts'
 
@@ -62,11 +62,18 @@ function* findWhatIfs(
     if (!hasBudget()) return { whatIfs, isCut: true }
     const policies = yield* deployVersions(charts, { ...options, baseSet: set, onlyKinds: POLICY_KINDS })
     if (!(yield* changesPolicy(policies))) continue
-    const name = listAnd(set.toSorted())
-    const variant = { name, condition: `another values file sets ${name}`, isWhatIf: true }
+    const variant = describeLayers(listAnd(set.toSorted()), comparison.variant)
     whatIfs.push({ ...comparison, ...(yield* deployVersions(charts, { ...options, baseSet: set })), variant })
   }
   return { whatIfs, isCut }
+}
+
+/** `ofFile` is the what-if of a values file that is new or deleted. */
+function describeLayers(toggles: string, ofFile: Variant | undefined): Variant {
+  const condition = `another values file sets ${toggles}`
+  if (!ofFile) return { name: toggles, condition, isWhatIf: true }
+  const fileCondition = ofFile.condition ?? `${ofFile.name} is applied`
+  return { name: `${ofFile.name} and ${toggles}`, condition: `${fileCondition}, and ${condition}`, isWhatIf: true }
 }
 
 export function* deployVersions(charts: Layer['charts'], options: ReleaseOptions): Task<Versions<ChartTarget[]>> {

@@ -1,8 +1,9 @@
 /** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
 
+import type { Chart } from '../../helm/render/chart.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import type { CounterpartOf } from '../../workspace/charts/changed-statements.ts'
-import { isInsideFolder } from '../../workspace/files/paths.ts'
+import type { ChartCounterpart } from '../../workspace/charts/changed-statements.ts'
+import { isInsideFolder, toFolderPrefix } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
 /** Maps a path to the other version, following a chart folder that was renamed. Charts are matched by name. */
@@ -18,8 +19,26 @@ export function findPathInOtherVersion(path: string, version: Version, snapshots
   return otherFolder === undefined ? path : otherFolder + path.slice(folder.length)
 }
 
-/** Returns a function that reads, for a chart's file in `version`, its text in the other version. */
-export function createCounterpartReader(version: Version, snapshots: Versions<Snapshot>): CounterpartOf {
-  const { fileAt } = snapshots[otherVersion(version)].project()
-  return path => fileAt(findPathInOtherVersion(path, version, snapshots))?.text()
+/** Returns the other version of a chart. A release can move to a copy of its chart, so `otherChart` can be in any folder. */
+export function findChartCounterpart(
+  chart: Chart,
+  version: Version,
+  snapshots: Versions<Snapshot>,
+  otherChart?: Chart,
+): ChartCounterpart & { exists: boolean } {
+  const { fileAt, charts } = snapshots[otherVersion(version)].project()
+  const otherFolder = otherChart?.folder ?? findPathInOtherVersion(chart.folder, version, snapshots)
+  const toOtherPath = (path: string) =>
+    isInsideFolder(path, chart.folder)
+      ? toFolderPrefix(otherFolder) + path.slice(toFolderPrefix(chart.folder).length)
+      : findPathInOtherVersion(path, version, snapshots)
+  const sharedPaths = new Set(chart.files.map(({ path }) => toOtherPath(path)))
+  const otherFiles = charts.at(otherFolder)?.files
+  return {
+    exists: otherFiles !== undefined,
+    textOf: path => fileAt(toOtherPath(path))?.text(),
+    furtherTexts: (otherFiles ?? [])
+      .filter(({ path, download }) => !download && path.includes('templates/') && !sharedPaths.has(path))
+      .map(file => file.text()),
+  }
 }

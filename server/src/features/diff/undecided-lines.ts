@@ -3,87 +3,62 @@
 import type { NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { findChangedStatements, findUndecidedStatementsInRelease } from '../../workspace/charts/changed-statements.ts'
-import type { PlacedStatement } from '../../workspace/charts/chart-target.ts'
+import type { Versions } from '../../objects/changes.ts'
+import { findUndecidedStatementsInRelease } from '../../workspace/charts/changed-statements.ts'
+import type { PolicyLine } from '../../workspace/charts/policy-lines.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { findChangedInputKeys, inputsOfValues } from '../../workspace/targets/gap-inputs.ts'
-import { type ChartRelease, listReleases } from '../../workspace/targets/resource.ts'
-import type { Target } from '../../workspace/targets/target.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import { listChangedReleases } from './changed-releases.ts'
 import type { Comparison } from './comparison.ts'
-import { createCounterpartReader } from './moved-charts.ts'
+import { findHiddenLines } from './hidden-lines.ts'
 
-/** A changed statement whose effect no comparison shows. */
-export interface UndecidedStatement extends Pick<NotCompared, 'target' | 'needsDownload'> {
-  placed: PlacedStatement
-  /** The search for values used up its budget, so the statement may not have been tried. */
-  isCut?: boolean
+/** Each completes the phrase "LINE, which ...". */
+const REASONS = {
+  isUndecided: 'depends on other values or on the cluster',
+  isCut: 'depends on other values or on the cluster, or was not tried because the change is too large',
+  isOff: 'is turned off in every installation in these files',
+  isReplaced: 'reads a changed default that every installation in these files replaces',
+  fails: 'belongs to a template that cannot be rendered',
+  callsLibrary: 'calls a missing library that can read a changed value',
 }
 
-/** A release that only one side of a comparison has in this form. */
-interface ChangedRelease {
-  release: ChartRelease
-  counterpart: ChartRelease | undefined
-  version: Version
-  target: Target
+/** A changed statement whose effect no comparison shows. */
+export interface UndecidedStatement extends PolicyLine, Pick<NotCompared, 'target' | 'needsDownload'> {
+  why: keyof typeof REASONS
 }
 
 /**
  * Finds the statements in which a changed template or value meets `lookup`, `.Capabilities`, `.Release.IsUpgrade` or a random
- * value. Each release of each comparison is searched with its own values.
+ * value, and the changed lines of policies that no release shows. Each release is searched with its own values.
  */
 export function* findUndecidedStatementsInDiff(
   snapshots: Versions<Snapshot>,
   comparisons: readonly Comparison[],
 ): Task<UndecidedStatement[]> {
   const { nameOf } = snapshots.after
-  // Removed lines only exist in the old version. The new one comes first, so that its line numbers are printed.
-  const changedReleases = (['after', 'before'] as const).flatMap(version =>
-    comparisons.flatMap(comparison => listChangedReleases(comparison, version)),
-  )
-  const results = yield* mapTask(
-    distinctBy(changedReleases, ({ release }) => release),
-    function* ({ release, counterpart, version, target }) {
-      const keys = counterpart && findChangedInputKeys(listValues(counterpart), listValues(release))
-      const changed = findChangedStatements(release.chart, createCounterpartReader(version, snapshots), keys)
-      const statements = changed ? yield* findUndecidedStatementsInRelease(changed, release) : []
-      return statements.map(placed => ({ placed, target: nameOf(target.path) }))
-    },
-  )
-  return results.flat()
+  const releases = listChangedReleases(snapshots, comparisons)
+  const undecided = yield* mapTask(releases, function* ({ release, target, findStatements }) {
+    const changed = findStatements()
+    const statements = changed ? yield* findUndecidedStatementsInRelease(changed, release) : []
+    return statements.map(placed => ({ placed, target, why: 'isUndecided' as const }))
+  })
+  return [...undecided.flat(), ...(yield* findHiddenLines(releases))].map(({ target, ...line }) => ({
+    ...line,
+    target: nameOf(target.path),
+    ...(line.why === 'callsLibrary' && { needsDownload: true }),
+  }))
 }
-
-function listChangedReleases(comparison: Comparison, version: Version): ChangedRelease[] {
-  const otherReleases = listReleases(comparison[otherVersion(version)])
-  return comparison[version].flatMap(target =>
-    (target.releases ?? [])
-      .filter(release => !otherReleases.includes(release))
-      .map(release => ({ release, counterpart: findCounterpart(release, otherReleases), version, target })),
-  )
-}
-
-/** Finds the release of the same name, preferably in the same namespace. */
-function findCounterpart({ release }: ChartRelease, candidates: readonly ChartRelease[]): ChartRelease | undefined {
-  const namesakes = candidates.filter(candidate => candidate.release.name === release.name)
-  return namesakes.find(candidate => candidate.release.namespace === release.namespace) ?? namesakes[0]
-}
-
-const listValues = ({ release: { defaults = [], values } }: ChartRelease) =>
-  inputsOfValues([...defaults.map(file => ({ file })), ...values])
 
 /** Names the first line of each file that has changed statements whose effect is unknown. */
 export function describeUndecidedLines(statements: readonly UndecidedStatement[], { nameOf }: Snapshot): NotCompared[] {
-  return distinctBy(statements, ({ placed }) => placed.file.path).map(({ placed, isCut, ...fields }) => {
-    const limit = isCut ? ', or was not tried because the change is too large' : ''
-    const id = `depends on other values or on the cluster${limit}`
-    const name = `${nameOf(placed.file.path)}:${findFirstLine(placed)}`
-    return { ...fields, reason: `${name}, which ${id}`, sharedCause: { id, name } }
+  return distinctBy(statements, ({ placed }) => placed.file.path).map(({ placed, offset, why, ...fields }) => {
+    const name = `${nameOf(placed.file.path)}:${findFirstLine({ placed, offset })}`
+    return { ...fields, reason: `${name}, which ${REASONS[why]}`, sharedCause: { id: REASONS[why], name } }
   })
 }
 
-/** Returns a statement's 1-based line. A template's text node starts with the preceding line break, which is skipped. */
-function findFirstLine({ file, statement: { start, end } }: PlacedStatement): number {
+/** Returns the 1-based line. A template's text node starts with the preceding line break, which is skipped. */
+function findFirstLine({ placed: { file, statement }, offset = statement.start }: PolicyLine): number {
   const text = file.text()
-  return lineAt(lineStartsOf(text), start + Math.max(text.slice(start, end).search(/\S/), 0)) + 1
+  return lineAt(lineStartsOf(text), offset + Math.max(text.slice(offset, statement.end).search(/\S/), 0)) + 1
 }

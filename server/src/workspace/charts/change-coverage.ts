@@ -10,7 +10,7 @@ import { type CoveringValues, coverStatements } from '../../helm/analysis/cover.
 import type { Release } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import {
-  type CounterpartOf,
+  type ChartCounterpart,
   findChangedStatements,
   listCoverageGoals,
   listReleaseComparisons,
@@ -27,10 +27,10 @@ export interface ChangeCoverage {
 
 /**
  * Finds the toggles under which a chart executes its changed template statements, so that a diff also sees changes
- * behind a disabled "if". `counterpartOf` returns the other version of a file.
+ * behind a disabled "if".
  */
-export function* coverChanges(chart: Chart, release: Release, counterpartOf: CounterpartOf): Task<ChangeCoverage> {
-  const changed = findChangedStatements(chart, counterpartOf)
+export function* coverChanges(chart: Chart, release: Release, counterpart: ChartCounterpart): Task<ChangeCoverage> {
+  const changed = findChangedStatements(chart, counterpart)
   if (!changed) return { renderings: [], missed: [] }
   const budget = { steps: INPUT_LIMITS.valueSearchSteps }
   const coverage = yield* coverStatements(chart.loaded, release, listCoverageGoals(changed), chart.budget, budget)

@@ -49,6 +49,10 @@ const NEVER_READ = new Set([
   'emptyDir',
 ])
 
+/** Whether the key of a value is named after such a field, as "web.image.tag" and "replicaCount" are. */
+export const isNeverReadKey = (key: string): boolean =>
+  key.split('.').some(step => NEVER_READ.has(step) || /^(?:images?|tag|digest|replica|version)/i.test(step))
+
 /** A line that only has a condition, a loop or an assignment, and so prints nothing. */
 const CODE_LINE = /^\s*(?:\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=).*\}\}\s*)?$/
 

@@ -1,0 +1,131 @@
+/**
+ * Finds the changed lines of policies that no release shows. Nothing is rendered with other values for them, so they cannot
+ * cause a danger that no installation has.
+ */
+
+import { mapTask, type Task } from '../../base/task.ts'
+import { failedTemplateOf, needsValues } from '../../cluster/gap.ts'
+import { type CallGraph, isControlStatement, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import { findReachedStatements } from '../../helm/analysis/reached-statements.ts'
+import type { Statement } from '../../helm/template/parse.ts'
+import { isChart } from '../../workspace/charts/chart-target.ts'
+import {
+  listEditedPolicyLines,
+  listLibraryCalls,
+  listPolicyReaders,
+  type PolicyLine,
+} from '../../workspace/charts/policy-lines.ts'
+import { canChangeValues } from '../../workspace/charts/template-kinds.ts'
+import type { ChartRelease } from '../../workspace/targets/resource.ts'
+import type { Target } from '../../workspace/targets/target.ts'
+import { type ChangedRelease, listOwnKeys } from './changed-releases.ts'
+
+/** Why a release does not show the change of a line. */
+export type Hiding = 'isOff' | 'isReplaced' | 'fails' | 'callsLibrary'
+
+export interface HiddenLine extends PolicyLine {
+  why: Hiding
+  target: Target
+}
+
+/** What one release does with the changed lines. */
+interface Outcome {
+  shown: readonly PlacedStatement[]
+  hidden: readonly HiddenLine[]
+}
+
+export function* findHiddenLines(releases: readonly ChangedRelease[]): Task<HiddenLine[]> {
+  const kept = releases.filter(({ isInBothVersions }) => isInBothVersions)
+  // For a chart that is a target by itself, toggles.ts enables the changed lines, and lists the rest.
+  const installed = kept.filter(({ target }) => !isChart(target))
+  const installedCharts = new Set(installed.map(({ release }) => release.chart.folder))
+  const outcomes = yield* mapTask(
+    kept.filter(({ release }) => installedCharts.has(release.chart.folder)),
+    runChangedLines,
+  )
+  const shown = new Set(outcomes.flatMap(outcome => outcome.shown))
+  const libraryCalls = yield* mapTask(kept, listCallsOfMissingLibrary)
+  return [
+    ...kept.flatMap(listLinesOfFailedTemplates),
+    ...outcomes.flatMap(({ hidden }) => hidden).filter(({ placed, target }) => !shown.has(placed) && !isChart(target)),
+    ...libraryCalls.flat(),
+  ]
+}
+
+/** A release hides a line if it does not run it, or if it replaces the changed default that the line reads. */
+function* runChangedLines({ release, version, target, findStatements }: ChangedRelease): Task<Outcome> {
+  const changed = findStatements()
+  if (!changed) return { shown: [], hidden: [] }
+  const { graph, defaultKeys } = changed
+  const edited = listEditedPolicyLines(changed)
+  const readers = listPolicyReaders(defaultKeys, graph)
+  const reached = yield* findReached([...edited, ...readers], release, changed.graph)
+  const ownKeys = readers.length > 0 ? listOwnKeys(release) : []
+  const isReplaced = (key: string) => ownKeys.some(ownKey => `${key}.`.startsWith(`${ownKey}.`))
+  const replaced = new Set(listPolicyReaders(defaultKeys.filter(isReplaced), graph).map(({ placed }) => placed))
+  const isRun = ({ placed }: PolicyLine) => reached.has(placed.statement)
+  // A new condition that enables nothing shows nothing. An old one may be what the change repairs.
+  const enablesNothing = ({ placed: { statement } }: PolicyLine) =>
+    version === 'after' &&
+    isControlStatement(statement) &&
+    ![...statement.body, ...statement.otherwise].some(inner => reached.has(inner))
+  const offLines = [
+    ...edited.filter(line => !isRun(line) || enablesNothing(line)),
+    ...readers.filter(line => !isRun(line)),
+  ]
+  const hidden = [
+    ...offLines.map(line => ({ ...line, target, why: 'isOff' as const })),
+    ...readers
+      .filter(({ placed }) => replaced.has(placed))
+      .map(line => ({ ...line, target, why: 'isReplaced' as const })),
+  ]
+  const hiddenStatements = new Set(hidden.map(({ placed }) => placed))
+  return {
+    hidden,
+    shown: [...edited, ...readers].map(({ placed }) => placed).filter(each => !hiddenStatements.has(each)),
+  }
+}
+
+function* findReached(lines: readonly PolicyLine[], { chart, release }: ChartRelease, graph: CallGraph) {
+  if (lines.length === 0) return new Set<Statement>()
+  const templates = new Set(lines.flatMap(({ placed }) => [...graph.pathTo(placed).templates]))
+  return yield* findReachedStatements(chart, release, file => templates.has(file) || canChangeValues(file))
+}
+
+/** Lists the changed helpers and values of the templates that fail in both versions. A gap reports a change of their own text. */
+function listLinesOfFailedTemplates({ comparison, target, changedKeys, findStatements }: ChangedRelease): HiddenLine[] {
+  const failedBefore = listFailedTemplates(comparison.before)
+  const failed = listFailedTemplates(comparison.after).filter(text => failedBefore.includes(text))
+  const changed = failed.length > 0 ? findStatements() : undefined
+  if (!changed) return []
+  const { graph, defaultKeys } = changed
+  return [...listEditedPolicyLines(changed), ...listPolicyReaders([...defaultKeys, ...changedKeys], graph)]
+    .filter(({ placed }) => [...graph.pathTo(placed).templates].some(file => failed.includes(file.text())))
+    .map(line => ({ ...line, target, why: 'fails' }))
+}
+
+/** A template that only lacks a required value or a library is rendered without it. */
+const listFailedTemplates = (targets: readonly Target[]): string[] =>
+  targets
+    .flatMap(({ gaps }) => gaps)
+    .filter(gap => !needsValues(gap) && !(gap.cause.type === 'failure' && gap.cause.needsDependency))
+    .flatMap(gap => failedTemplateOf(gap) ?? [])
+
+/** If the library may print whole objects or rules, its gap already lists every changed value. */
+function* listCallsOfMissingLibrary({
+  release,
+  target,
+  changedKeys,
+  findStatements,
+}: ChangedRelease): Task<HiddenLine[]> {
+  const lacksLibrary = target.gaps.some(({ cause }) => cause.type === 'dependency' && !cause.readsAllValues)
+  const changed = lacksLibrary && release.chart.missingSources.length > 0 ? findStatements() : undefined
+  if (!changed) return []
+  const isOfDependency = (key: string) => release.chart.dependencies.includes(key.replace(/\..*/, ''))
+  const keys = [...changed.defaultKeys, ...changedKeys].filter(key => !isOfDependency(key))
+  const calls = listLibraryCalls(keys, changed.graph)
+  const reached = yield* findReached(calls, release, changed.graph)
+  return calls
+    .filter(({ placed }) => reached.has(placed.statement))
+    .map(line => ({ ...line, target, why: 'callsLibrary' }))
+}
