@@ -41,7 +41,7 @@ export class CommandError extends Error {
 export class MissingError extends CommandError {}
 
 /** Handles a missing input, given as the user typed it. Unless the handler throws, the input is skipped. */
-export type OnMissing = (input: string, error: MissingError) => void
+export type OnMissing = (input: string, error: MissingError, isConfigured?: boolean) => void
 
 export function unlessMissing<T>(input: string, find: () => T[], onMissing: OnMissing | undefined): T[] {
   try {

@@ -1,6 +1,6 @@
 /** Finds the Flux and Argo CD applications that a change turns on or off, for example by moving one to archived/. */
 
-import type { NotCompared } from '../../api/diff.ts'
+import type { Diff, NotCompared } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Version, Versions } from '../../objects/changes.ts'
 import { createObjectChanges, formatKindAndName, mapVersions, otherVersion, VERSIONS } from '../../objects/changes.ts'
@@ -11,6 +11,7 @@ import type { Project } from '../../workspace/project/project.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { findChangedFiles } from './changed-files.ts'
+import { listEntries } from './merge.ts'
 import type { DiffSettings } from './settings.ts'
 
 const overlaps = (a: readonly string[], b: readonly string[]): boolean => a.some(name => b.includes(name))
@@ -66,7 +67,7 @@ export function* listSwitchedApplications(
   snapshots: Versions<Snapshot>,
   { completeFolders }: DiffSettings,
 ): Task<NotCompared[]> {
-  const nested = yield* listSwitchedNestedApplications(snapshots)
+  const nested = (yield* findSwitchedApplications(snapshots)).map(({ item }) => item)
   return nested.length === 0 && completeFolders ? listAddedOrRemovedApplications(snapshots) : nested
 }
 
@@ -90,23 +91,44 @@ function listAddedOrRemovedApplications(snapshots: Versions<Snapshot>): NotCompa
  * Lists the applications with a role, binding or policy that another application applies in only one version. A copy from
  * one root to another shows no effect if both seem to deploy to one cluster, but it must not be "No change".
  */
-function* listSwitchedNestedApplications(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
+function* findSwitchedApplications(snapshots: Versions<Snapshot>) {
   const roots = { before: yield* listRoots(snapshots.before), after: yield* listRoots(snapshots.after) }
   const applications = mapVersions(version => roots[version].flatMap(root => root.listNestedApplications()))
   const { reader, nameOf } = snapshots.after
-  const hasPolicy = ({ resources }: NestedApplication) =>
-    resources.some(({ object }) => reader.policyOf(object)?.analyzer.storage)
+  const listPolicyUris = ({ resources }: NestedApplication) =>
+    resources.flatMap(({ object }) => (reader.policyOf(object)?.analyzer.storage ? object.uri : []))
   const hasParentIn = (version: Version, { parentNames }: NestedApplication) =>
     roots[version].some(({ applicationNames }) => overlaps(applicationNames, parentNames))
   return VERSIONS.flatMap(version =>
     applications[version]
-      .filter(application => hasParentIn(otherVersion(version), application))
-      .filter(application => !isAmong(application, applications[otherVersion(version)]) && hasPolicy(application))
-      .map(({ object, parentNames: [parent] }) => ({
-        target: nameOf(resolvePath(object.uri)),
-        reason: `${formatKindAndName(object)}, which ${parent} ${version === 'after' ? 'now' : 'no longer'} applies`,
-      })),
+      .filter(application => !isAmong(application, applications[otherVersion(version)]))
+      .map(application => {
+        const { object, parentNames } = application
+        const verb = version === 'after' ? 'now applies' : 'no longer applies'
+        const reason = `${formatKindAndName(object)}, which ${parentNames[0]} ${verb}`
+        return {
+          item: { target: nameOf(resolvePath(object.uri)), reason },
+          policyUris: listPolicyUris(application),
+          isParentSwitched: !hasParentIn(otherVersion(version), application),
+        }
+      })
+      .filter(({ policyUris }) => policyUris.length > 0),
   )
+}
+
+/**
+ * Lists the applications whose root is added or removed, unless `known` has their objects. Without the root, they count as applied
+ * by hand, so no comparison shows a change.
+ */
+export function* listSwitchedRoots(snapshots: Versions<Snapshot>, known: Diff): Task<NotCompared[]> {
+  const listedUris = new Set(
+    listEntries(known).flatMap(({ location, relatedLocations = [] }) =>
+      [location, ...relatedLocations].map(({ uri }) => uri),
+    ),
+  )
+  return (yield* findSwitchedApplications(snapshots))
+    .filter(({ isParentSwitched, policyUris }) => isParentSwitched && !policyUris.some(uri => listedUris.has(uri)))
+    .map(({ item }) => item)
 }
 
 /** Whether a list has the same application below the same parent. */

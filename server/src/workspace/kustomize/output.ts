@@ -1,5 +1,6 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import { readTokenSecret } from '../../cluster/account-use.ts'
 import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
@@ -30,12 +31,12 @@ export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
         : updatedResource
     })
   })
-  // Only generated ConfigMaps and Secrets have a `hash`. They are returned separately.
-  const resources = hashedResources
-    .filter(resource => resource.hash === undefined && !resource.object.memo(isLocal))
-    .map(finish)
-  return { ...build, resources, generated: build.resources.filter(resource => resource.hash !== undefined) }
+  const resources = hashedResources.filter(resource => !isData(resource) && !resource.object.memo(isLocal)).map(finish)
+  return { ...build, resources, generated: build.resources.filter(isData) }
 }
+
+/** Generated ConfigMaps and Secrets are returned separately, apart from a Secret that gets the token of an account. */
+const isData = ({ hash, object }: Resource): boolean => hash !== undefined && !object.memo(readTokenSecret)
 
 /** Gives a generated object the name by which other objects reference it. The hash is a placeholder. */
 export const withHash = memoizeByObject((resource: Resource): Resource => {

@@ -1,0 +1,97 @@
+/**
+ * Lists the fields of an object that speak of access, and that no analyzer reads. For roles, bindings, policies and workloads,
+ * these are known. For other kinds, words decide, so that an image or a schedule does not count.
+ */
+
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { findPodPath, groupOfApiVersion } from '../../cluster/pod-places.ts'
+import { isBuiltInGroup } from '../../kubernetes/resources.ts'
+import { INSTALLER_ANNOTATION } from '../../objects/installer-annotations.ts'
+import { type KubernetesObject, readWrittenText } from '../../objects/object.ts'
+import { findKnownFields } from '../../workspace/gitops/known-fields.ts'
+import type { Path } from '../../yaml/path.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+
+export interface Field {
+  path: Path
+  /** The keys of the path, without list indexes: "spec.subjects.name". */
+  name: string
+  text: string
+  isUnresolved: boolean
+}
+
+export interface AccessField extends Field {
+  /** The field also counts if its whole object is added or removed. */
+  countsIf: readonly ('added' | 'removed')[]
+}
+
+const ACCESS_KIND =
+  /rbac|(?:Cluster|Global)Role|RoleBinding|RoleTemplate|CIDRGroup|NetworkSet|GeneratingPolicy|AuthorizationPolicy|IdentityMapping|AccessEntry|^HelmChart(?:Config)?$/i
+const ACCESS_KEY = /rbac|rolebinding|clusterrole|roleref|serviceaccount(?:name)?$|networkpolic|impersonat/i
+const ACCESS_TEXT = /\broleRef\b|\brbac\.authorization\.k8s\.io\b|\bkind"?: *"?\w*NetworkPolicy\b|\bsystem:masters\b/
+
+/** The keys of aws-auth, and the flags with which kube-apiserver skips RBAC or admits anonymous users. */
+const AUTHORIZATION_SETTING = /\bmap(?:Roles|Users|Accounts)\b|\b(?:authorization-(?:mode|config)|anonymous-auth)\b/
+
+/** An aggregationRule in another repository can select any other label of a ClusterRole. The analyzer reports "aggregate". */
+const DESCRIPTIVE_LABEL =
+  /app\.kubernetes\.io\/|toolkit\.fluxcd\.io\/|\.(?:app|heritage|release)$|chart|version|revision|commit|hash|aggregate/i
+
+/** The fields by which policies and bindings identify a workload. */
+const IDENTITY_FIELD = /\.serviceAccount(?:Name)?$|\bmetadata\.labels\./
+
+export function listAccessFields(object: KubernetesObject): AccessField[] {
+  const { kind = '' } = object
+  if (kind === 'CustomResourceDefinition' || object.document.problems.length > 0) return []
+  const fields = listFields(object)
+  if ([...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS].includes(kind) || findKnownFields(object))
+    return fields.filter(field => isActiveMetadata(field, kind)).map(field => ({ ...field, countsIf: [] }))
+  const isWorkload = findPodPath(object) !== undefined
+  const isCustom = !isWorkload && !isBuiltInGroup(groupOfApiVersion(object.apiVersion ?? ''))
+  return fields.flatMap((field): AccessField | AccessField[] => {
+    if (isWorkload && field.isUnresolved && IDENTITY_FIELD.test(field.name)) return { ...field, countsIf: [] }
+    if (/^(?:apiVersion|kind|metadata|status|sops)\b/.test(field.name)) return []
+    if (isCustom && ACCESS_KIND.test(kind)) return { ...field, countsIf: ['added', 'removed'] }
+    if (isCustom && ACCESS_KEY.test(field.name)) return { ...field, countsIf: ['added'] }
+    return listAccessTexts(field).map(text => ({ ...field, text, countsIf: isWorkload ? [] : ['added', 'removed'] }))
+  })
+}
+
+function isActiveMetadata({ name, text }: Field, kind: string): boolean {
+  if (!name.startsWith('metadata.')) return false
+  // The analyzer of network policies judges the hooks of Helm.
+  if (INSTALLER_ANNOTATION.test(`${name}: ${text}`)) return !name.includes('helm.sh/')
+  return kind === 'ClusterRole' && name.startsWith('metadata.labels.') && !DESCRIPTIVE_LABEL.test(name)
+}
+
+/** A string can hold many manifests, of which only some speak of access. Audit policies in strings are compared. */
+function listAccessTexts({ name, text }: Field): string[] {
+  const isSetting = AUTHORIZATION_SETTING.test(name)
+  return text
+    .split(/^---/m)
+    .filter(part => isSetting || ACCESS_TEXT.test(part) || AUTHORIZATION_SETTING.test(part))
+    .filter(part => !/audit\.k8s\.io\/|kind: CustomResourceDefinition/.test(part))
+    .map(part => part.replace(/^\s*(?:#.*|(?:- )?"?(?:image|tag|digest)"?:.*)?$\n?/gm, '').trim())
+}
+
+/** Lists the scalars in the order of their lists. The order of keys does not count. */
+export function listFields(object: KubernetesObject): Field[] {
+  const fields: Field[] = []
+  const pending: { path: Path; value: unknown }[] = [{ path: [], value: nodeToValue(object.root) }]
+  for (let item = pending.pop(); item; item = pending.pop()) {
+    const { path, value } = item
+    if (typeof value === 'object' && value !== null) {
+      const children = Array.isArray(value) ? [...value.entries()] : Object.entries(value).sort(byKey)
+      for (const [step, child] of children.reverse()) pending.push({ path: [...path, step], value: child })
+      continue
+    }
+    const isUnresolved = hasPlaceholder(String(value))
+    const name = path.filter(step => typeof step === 'string').join('.')
+    fields.push({ path, name, isUnresolved, text: isUnresolved ? readWrittenText(object, path) : String(value) })
+  }
+  return fields
+}
+
+const byKey = ([a]: [string, unknown], [b]: [string, unknown]): number => (a < b ? -1 : 1)
