@@ -4,10 +4,12 @@ import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { mapVersions, type Versions } from '../../objects/changes.ts'
 import { findInstallableChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import { folderPath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isFileUnchanged } from './changed-files.ts'
 import type { Comparison } from './comparison.ts'
 import { deployVersions } from './layered-values.ts'
+import { findPathInOtherVersion } from './moved-charts.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**
@@ -20,8 +22,15 @@ export function* pairDefaultValues(snapshots: Versions<Snapshot>, settings: Diff
     .filter(({ definition }) => definition.values?.length || definition.set?.length)
     .filter(({ chart }) => !chart.files.every(({ path }) => isFileUnchanged(path, snapshots)))
   return yield* mapTask(changedCharts, function* ({ definition: { values, set, ...definition } }) {
+    const oldFolder = findPathInOtherVersion(folderPath(definition.helm ?? ''), 'after', snapshots)
+    const definitions = { before: { ...definition, helm: oldFolder }, after: definition }
     const withDefaults = mapVersions(version =>
-      findInstallableChart(definition, true, snapshots[version].project(), snapshots[version].memo(createReuse)),
+      findInstallableChart(
+        definitions[version],
+        true,
+        snapshots[version].project(),
+        snapshots[version].memo(createReuse),
+      ),
     )
     const variant = { name: 'the default values', isWhatIf: true }
     return { ...(yield* deployVersions(withDefaults, toReleaseOptions(settings))), variant }

@@ -18,8 +18,8 @@ interface Context {
   comparison: Comparison
   changes: ObjectChanges
   gaps: readonly ChangedGap[]
-  /** All targets of the new version, also outside the comparison. */
-  newTargets: readonly Target[]
+  /** Also those outside the comparison. */
+  allTargets: Versions<readonly Target[]>
 }
 
 interface Draft {
@@ -32,12 +32,16 @@ type Explanation = (draft: Draft, entry: DiffEntry, context: Context) => string[
 
 const EXPLANATIONS: readonly Explanation[] = [explainByGap, explainByLastApplication, explainByUnknownNamespace]
 
-export function* createExplainer(fields: Omit<Context, 'newTargets'>): Task<{
+export function* createExplainer(fields: Omit<Context, 'allTargets'>): Task<{
   isIllusion(draft: Draft): boolean
   explain<Entry extends DiffEntry>(entry: Entry, draft: Draft): Entry
 }> {
-  const context = { ...fields, newTargets: (yield* fields.snapshots.after.targets()).built }
-  const { snapshots, gaps, changes } = context
+  const { snapshots, gaps, changes } = fields
+  const allTargets = {
+    before: (yield* snapshots.before.targets()).built,
+    after: (yield* snapshots.after.targets()).built,
+  }
+  const context = { ...fields, allTargets }
   return {
     isIllusion: ({ causes: [cause] }) =>
       isOfHalfDownloadedChart(cause, gaps, changes, snapshots[cause.version]) || staysInPlace(cause, context),
@@ -51,11 +55,11 @@ export function* createExplainer(fields: Omit<Context, 'newTargets'>): Task<{
 }
 
 /** A plain file that stays as it is removes nothing, however the folders around it are grouped. */
-function staysInPlace({ version, object }: Cause, { snapshots, comparison, changes, newTargets }: Context): boolean {
+function staysInPlace({ version, object }: Cause, { snapshots, comparison, changes, allTargets }: Context): boolean {
   if (version === 'after' || changes.counterpart(version, object)) return false
   const path = resolvePath(object.uri)
   const hasFile = (target: Target) => isPlain(target) && target.files.has(path)
-  return comparison.before.some(hasFile) && isFileUnchanged(path, snapshots) && newTargets.some(hasFile)
+  return comparison.before.some(hasFile) && isFileUnchanged(path, snapshots) && allTargets.after.some(hasFile)
 }
 
 /** The object may have moved into or out of a gap: one of its own target, or one that takes its file or has its name. */
@@ -69,15 +73,15 @@ function explainByGap({ causes: [cause] }: Draft, entry: DiffEntry, { gaps, chan
 }
 
 /** Without any application, folders count as applied by hand. Nothing says that anyone starts to do that with unchanged files. */
-function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, comparison, newTargets }: Context) {
+function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, allTargets }: Context) {
   const wasApplied = ({ object }: Cause) => {
     const path = resolvePath(object.uri)
     return (
-      comparison.before.some(target => isEntryPoint(target) && target.files.has(path)) &&
+      allTargets.before.some(target => isEntryPoint(target) && target.files.has(path)) &&
       isFileUnchanged(path, snapshots)
     )
   }
-  const isHandedOver = causes[0].version === 'after' && causes.every(wasApplied) && !newTargets.some(isEntryPoint)
+  const isHandedOver = causes[0].version === 'after' && causes.every(wasApplied) && !allTargets.after.some(isEntryPoint)
   return isHandedOver ? ['whether anyone applies these files without the deleted application'] : []
 }
 

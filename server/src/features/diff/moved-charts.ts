@@ -1,22 +1,31 @@
 /** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
 
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import type { ChartCounterpart } from '../../workspace/charts/changed-statements.ts'
 import { isInsideFolder, toFolderPrefix } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 
-/** Maps a path to the other version, following a chart folder that was renamed. Charts are matched by name. */
+/** Maps each chart folder that only one version has to that of its namesake in the other version. */
+const findMovedFolders = memoizeByObject((snapshots: Versions<Snapshot>): Versions<Map<string, string>> => {
+  const charts = mapVersions(version => snapshots[version].project().charts)
+  const ownFolders = mapVersions(version =>
+    [...charts[version].folders].filter(folder => folder !== '' && !charts[otherVersion(version)].folders.has(folder)),
+  )
+  return mapVersions(version => {
+    const byName = groupBy(ownFolders[otherVersion(version)], folder => charts[otherVersion(version)].at(folder)?.name)
+    return new Map(
+      ownFolders[version].map(folder => [folder, byName.get(charts[version].at(folder)?.name)?.[0] ?? folder]),
+    )
+  })
+})
+
+/** Maps a path to the other version, following a chart folder that was renamed. */
 export function findPathInOtherVersion(path: string, version: Version, snapshots: Versions<Snapshot>): string {
-  const charts = mapVersions(side => snapshots[side].project().charts)
-  const listMoved = (side: Version) =>
-    [...charts[side].folders].filter(folder => !charts[otherVersion(side)].folders.has(folder))
-  const folder = listMoved(version).find(moved => moved !== '' && isInsideFolder(path, moved))
-  if (folder === undefined) return path
-  const name = charts[version].at(folder)?.name
-  const counterpart = otherVersion(version)
-  const otherFolder = listMoved(counterpart).find(moved => moved !== '' && charts[counterpart].at(moved)?.name === name)
-  return otherFolder === undefined ? path : otherFolder + path.slice(folder.length)
+  const move = [...findMovedFolders(snapshots)[version]].find(([folder]) => isInsideFolder(path, folder))
+  return move ? move[1] + path.slice(move[0].length) : path
 }
 
 /** Returns the other version of a chart. A release can move to a copy of its chart, so `otherChart` can be in any folder. */
