@@ -30,7 +30,7 @@ commit() { git add -A; git commit -q --allow-empty -m change; }
 grant() { sed -i.old "s/\\[pods\\]/[pods, $1]/" rbac.yaml; rm rbac.yaml.old; }
 branch() { git checkout -qb change; grant $1; commit; commit; }
 clone() { git clone -q "$@" "file://$PWD" ../clone; cd ../clone; }
-gate() { whichrule diff refs/remotes/origin/main... --fail-on danger; }
+gate() { whichrule diff origin/main... --fail-on danger; }
 follow() { eval "$("$@" 2>&1 | sed -n 's/.*[rR]un "\\(git [^"]*\\)".*/\\1/p') -q"; }
 submodule() {
   git clone -q . ../lib; git rm -q rbac.yaml
@@ -57,7 +57,8 @@ const CLONES = {
   'a shallow clone, after the advice': 'branch $1; clone --depth 1; follow gate; gate',
   'a single-branch clone, after the advice': 'branch $1; clone --single-branch; follow gate; gate',
   "GitLab's job": `branch $1; clone --single-branch; ${readGitLabJob()}`,
-  "GitLab's job next to a local branch named origin/main": `branch $1; clone --single-branch; git branch origin/main; ${readGitLabJob()}`,
+  'a tag named origin/main, after the advice': 'branch $1; clone; git tag origin/main; eval "$(gate 2>&1 | sed -n 2p)"',
+  'a tag named origin/main at the same commit': 'branch $1; clone; git tag -a -m tag origin/main origin/main; gate',
   'the merge commit of a pull request':
     'branch $1; git checkout -q main; commit; clone; git checkout -q --detach; git merge -q --no-ff origin/change -m merge; gate',
   'a main that has gained a danger of its own':
@@ -85,7 +86,61 @@ const STATES: [name: string, script: string, status: number, output: RegExp][] =
     'no revision in CI',
     'branch secrets; clone; whichrule diff --fail-on danger',
     2,
-    /cannot fail.*\n.*diff refs\/remotes\/origin\/main\.\.\. --fail-on danger/,
+    /cannot fail.*\n.*diff origin\/main\.\.\. --fail-on danger/,
+  ],
+  [
+    'a tag named origin/main',
+    'branch secrets; clone; git tag origin/main; gate',
+    2,
+    /ambiguous: origin\/main is a remote branch and a tag.*\n +whichrule diff refs\/remotes\/origin\/main\.\.\. --fail-on danger\n +whichrule diff refs\/tags\/origin\/main\.\.\. --fail-on danger\n/,
+  ],
+  [
+    "GitLab's job next to a local branch named origin/main",
+    `branch secrets; clone --single-branch; git branch origin/main; ${readGitLabJob()}`,
+    2,
+    /ambiguous: origin\/main is a remote branch and a local branch/,
+  ],
+  [
+    'a tag named origin/main in a clone without that branch',
+    'branch secrets; git tag origin/main; clone --single-branch; gate',
+    2,
+    /ambiguous.*"git fetch origin refs\/heads\/main:refs\/remotes\/origin\/main".*\n +whichrule diff refs\/tags\/origin\/main\.\.\./,
+  ],
+  [
+    'a tag named like the full name of a branch that the clone lacks',
+    'branch secrets; git tag refs/remotes/origin/main; clone --single-branch; whichrule diff refs/remotes/origin/main...',
+    2,
+    /ambiguous.*is a tag/,
+  ],
+  [
+    'a branch and a tag of one name, in a range',
+    'branch secrets; git tag main; whichrule diff main~0..HEAD .',
+    2,
+    /diff refs\/heads\/main~0 \.\n.*diff refs\/tags\/main~0 \.\n/,
+  ],
+  [
+    'a branch and a tag of one name, as the baseline of check',
+    'branch secrets; git tag main; whichrule check --baseline git:main',
+    2,
+    /whichrule check --baseline git:refs\/heads\/main\n/,
+  ],
+  [
+    'a branch and a tag of one name, as the baseline of download',
+    'branch secrets; git tag main; whichrule download --dry-run --baseline=git:main...',
+    2,
+    /whichrule download --dry-run --baseline=git:refs\/heads\/main\.\.\.\n/,
+  ],
+  [
+    'a tag named like a commit',
+    'branch secrets; id=$(git rev-parse --short main); git tag $id; whichrule diff $id',
+    2,
+    /is a tag and the start of a commit ID.*\n.*\n +whichrule diff [\da-f]{40}\n/,
+  ],
+  [
+    'a branch below the name of a tag',
+    'git tag v1; branch secrets; git branch v1/fix; whichrule diff v1',
+    1,
+    /get on secrets/,
   ],
   ['no revision, and only a new log', 'echo x > job.log; whichrule diff --fail-on danger', 2, /cannot fail/],
   ['no revision outside of CI', 'unset CI; whichrule diff --fail-on danger', 0, /No compared file differs from HEAD/],

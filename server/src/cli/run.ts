@@ -16,6 +16,7 @@ import {
   hideSecretsInWords,
   isUrl,
 } from './arguments/near-misses.ts'
+import { AmbiguousRevisionError } from './baseline/ambiguous-revision.ts'
 import { createCompletionCommand, createHelpCommand, versionCommand } from './commands/about.ts'
 import { allowCommand } from './commands/allow.ts'
 import { checkCommand } from './commands/check.ts'
@@ -67,7 +68,8 @@ export async function runCli(args: string[], terminal: Terminal): Promise<ExitSt
     return terminal.hasFailed() ? 2 : status
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
-    terminal.fail(error.message, error.details)
+    const { message, details } = error instanceof AmbiguousRevisionError ? error.withCommands(words) : error
+    terminal.fail(message, details)
     return 2
   }
 }
