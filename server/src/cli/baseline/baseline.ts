@@ -21,6 +21,7 @@ import { readFilesToCheck } from '../input/load-input.ts'
 import { pathsOrDefault, type TargetValues } from '../input/target.ts'
 import { readInputFiles } from '../input/text-file.ts'
 import type { Terminal } from '../terminal/terminal.ts'
+import { isLfsPointerTo } from './lfs.ts'
 import { withLineEndsOf } from './line-ends.ts'
 import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 
@@ -69,7 +70,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
   const tree = revision ?? folderTree(resolve(cwd, option), inputPath ?? resolve(cwd), recordFailure)
   const read: FileTree['read'] = (path, limit) => {
     try {
-      return adaptLineEnds(tree.read(path, limit), path, terminal.tree)
+      return adaptToCheckout(tree.read(path, limit), path, terminal.tree)
     } catch (error) {
       if (!(error instanceof TooLargeError))
         recordFailure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
@@ -100,10 +101,11 @@ export function openBaseline(option: string, input: string | undefined, terminal
   }
 }
 
-/** Converts baseline content to the current file's line endings, if the current file can be read. */
-function adaptLineEnds(earlier: Buffer, path: string, current: FileTree): Buffer {
+/** Converts baseline content as a checkout would: to the current file's line endings, or from a Git LFS pointer to that file. */
+function adaptToCheckout(earlier: Buffer, path: string, current: FileTree): Buffer {
   try {
-    return withLineEndsOf(current.read(path, INPUT_LIMITS.foundFileBytes), earlier)
+    const content = current.read(path, INPUT_LIMITS.foundFileBytes)
+    return isLfsPointerTo(earlier, content) ? content : withLineEndsOf(content, earlier)
   } catch {
     return earlier
   }

@@ -3,6 +3,7 @@
  * commit, not the checkout.
  */
 
+import { existsSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import type { WorkTree } from './work-tree.ts'
@@ -44,7 +45,7 @@ export function findUnseenChanges(
     .map(([path]) => path)
     .filter(path => workTree.isLeftOut(path) && isStagedChange(path))
   const entriesDifferingOnDisk = changedEntries.filter(
-    ([path, { id }]) => !workTree.isLeftOut(path) && !workTree.hasContentOf(path, id),
+    ([path, { id }]) => !workTree.isLeftOut(path) && !isDeletedArchive(path) && !workTree.hasContentOf(path, id),
   )
   const convertedPaths = workTree.selectConvertedFiles(entriesDifferingOnDisk.map(([path]) => path))
   return [
@@ -52,3 +53,6 @@ export function findUnseenChanges(
     ...convertedPaths.map(path => ({ path, reason: 'Git converts when it is checked out (.gitattributes)' })),
   ]
 }
+
+/** An update replaces an archive with one of another name. If the old one counted as unread, it would stay in the chart. */
+const isDeletedArchive = (path: string): boolean => path.endsWith('.tgz') && !existsSync(path)

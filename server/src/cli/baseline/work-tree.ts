@@ -11,6 +11,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import type { FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
+import { toLfsPointer } from './lfs.ts'
 import { withLineFeeds } from './line-ends.ts'
 import type { Repository } from './repository.ts'
 
@@ -21,6 +22,8 @@ export interface WorkTree {
   isRecordedAs(path: string, id: string): boolean
   /** Whether the file can be read, and is this blob apart from its line ends. */
   hasContentOf(path: string, id: string): boolean
+  /** Whether the file can be read, and this blob is its Git LFS pointer. */
+  hasLfsContentOf(path: string, id: string): boolean
   /** Whether a sparse checkout lacks a file of the index. */
   isLeftOut(path: string): boolean
   /** Returns the paths whose attributes make Git convert more than line endings. Runs no filter. */
@@ -58,6 +61,15 @@ export function openWorkTree(top: string, indexFile: string, repository: Reposit
     }
   }
 
+  function isBlobAfterAny(conversions: readonly ((content: Buffer) => Buffer)[], path: string, id: string): boolean {
+    try {
+      const content = tree.read(path, INPUT_LIMITS.foundFileBytes)
+      return conversions.some(convert => hashBlob(convert(content), id.length === 40 ? 'sha1' : 'sha256') === id)
+    } catch {
+      return false
+    }
+  }
+
   return {
     index,
     hasUntrackedFiles: () =>
@@ -68,15 +80,8 @@ export function openWorkTree(top: string, indexFile: string, repository: Reposit
       const entry = index().get(path)
       return entry?.id === id && isUntouched(path, entry)
     },
-    hasContentOf(path, id) {
-      try {
-        const content = tree.read(path, INPUT_LIMITS.foundFileBytes)
-        const algorithm = id.length === 40 ? 'sha1' : 'sha256'
-        return hashBlob(content, algorithm) === id || hashBlob(withLineFeeds(content), algorithm) === id
-      } catch {
-        return false
-      }
-    },
+    hasContentOf: (path, id) => isBlobAfterAny([content => content, withLineFeeds], path, id),
+    hasLfsContentOf: (path, id) => isBlobAfterAny([toLfsPointer], path, id),
   }
 }
 

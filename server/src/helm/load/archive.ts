@@ -2,6 +2,7 @@
 // The build for Node loads worker_threads, which a browser's Worker does not have.
 
 import { Gunzip } from 'fflate/browser'
+import { LFS_POINTER_START } from '../../base/git-lfs.ts'
 import { once } from '../../base/memoize.ts'
 import type { Cost, RepositoryBudget } from '../model/repository-budget.ts'
 import type { ChartFile } from '../model/types.ts'
@@ -33,6 +34,10 @@ function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | unde
 }
 
 const decode = (bytes: Uint8Array): string => new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes)
+
+/** A checkout without git-lfs has the pointer in place of the archive. */
+export const isLfsPointer = ({ bytes }: ChartFile): boolean =>
+  bytes !== undefined && decode(bytes.subarray(0, LFS_POINTER_START.length)) === LFS_POINTER_START
 
 /** The archive has a path that Helm rejects, or conflicting files with the same path. */
 export class ArchivePathError extends Error {}
