@@ -15,6 +15,7 @@ import { specFields } from '../model/schema.ts'
 import { tokenLifetimeSeconds } from '../model/served.ts'
 import { analyzeDriver } from '../validate/analyze.ts'
 import { isImmutableDriverField } from '../validate/validate-changes.ts'
+import { diffMounts } from './mounts.ts'
 
 export function* diffDrivers(compared: Compared): Task<DiffDraft> {
   const byName = mapVersions(version => driversByName(compared[version].objects))
@@ -26,6 +27,7 @@ export function* diffDrivers(compared: Compared): Task<DiffDraft> {
       ? [changesOf(name, version, object, before, compared)]
       : []
   })
+  drafts.push(diffMounts(compared))
   return {
     drivers: drafts.flatMap(draft => draft.drivers ?? []),
     notCompared: drafts.flatMap(draft => draft.notCompared ?? []),

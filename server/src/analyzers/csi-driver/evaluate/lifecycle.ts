@@ -12,7 +12,10 @@ export interface Lifecycle {
  * Checks whether the driver supports the volume's lifecycle mode. Mirrors the kubelet's csi_plugin.go: without a
  * CSIDriver only Persistent is supported, and raw block volumes are not checked.
  */
-export function checkVolumeLifecycle(driver: StoredDriver | undefined, { volume }: MountFacts): Lifecycle {
+export function checkVolumeLifecycle(
+  driver: StoredDriver | undefined,
+  { volume }: Pick<MountFacts, 'volume'>,
+): Lifecycle {
   const mode = volume.inline ? 'Ephemeral' : 'Persistent'
   if (volume.isBlock) return { mode, error: undefined }
   if (!driver)

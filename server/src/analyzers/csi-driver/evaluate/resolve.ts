@@ -1,13 +1,15 @@
 import type { Mount } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
+import { findClaim } from '../../../cluster/pod-claims.ts'
 import type { PodStorage, PodVolume } from '../../../cluster/pod-storage.ts'
 import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
+import type { PersistentVolumeClaim } from '../../../cluster/storage.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { isDriverName } from '../../../request/line/mount.ts'
-import { atEntry, atKey } from '../../../yaml/path.ts'
+import { atEntry, atKey, type Path } from '../../../yaml/path.ts'
 import type { ExplainContext } from '../../contract/context.ts'
 import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
 import type { MountFacts, PlacedAt, PodFacts, Unresolved, VolumeFacts } from './facts.ts'
@@ -40,6 +42,25 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
     selinux: mount.node?.selinux,
     capabilities: mount.driverCapabilities && new Set(mount.driverCapabilities),
   }
+}
+
+export interface CsiVolume {
+  volume: VolumeFacts
+  /** The volume's entry in its workload. */
+  path: Path
+  claim: PersistentVolumeClaim | undefined
+}
+
+/** Lists the volumes of a workload for which the files show a CSI driver. */
+export function listCsiVolumes(workload: Workload, cluster: ManifestIndex): CsiVolume[] {
+  const storage = readPodStorage(workload)
+  const pod = { namespace: workload.namespace, name: workload.kind === 'Pod' ? workload.name : podOf(workload) }
+  return storage.volumes.flatMap(podVolume => {
+    const volume = volumeFacts(podVolume, storage, { pod }, cluster)
+    if ('problem' in volume) return []
+    const claim = podVolume.source === 'claim' ? findClaim(podVolume.claim, workload, cluster.storage) : undefined
+    return { volume, path: podVolume.path, claim }
+  })
 }
 
 /**
@@ -109,7 +130,7 @@ function podFacts({ pod, volume }: Mount, storage: PodStorage): PodFacts {
 function volumeFacts(
   volume: PodVolume,
   storage: PodStorage,
-  { pod }: Mount,
+  { pod }: Pick<Mount, 'pod'>,
   cluster: ManifestIndex,
 ): VolumeFacts | Unresolved {
   const at: PlacedAt = { object: storage.workload.object, place: atEntry(volume.path) }
