@@ -1,4 +1,4 @@
-import type { AuditChange, ConnectionChange, DriverChange, PermissionChange } from '../../api/diff.ts'
+import type { AuditChange, AuditFlagChange, ConnectionChange, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
 import type { Cause, ObjectChanges, Version, Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -10,6 +10,8 @@ export interface Compared extends Versions<{ objects: readonly KubernetesObject[
   changes: ObjectChanges
   /** The requests that the change is meant to allow. The access that they need is omitted from the diff. */
   except: readonly Request[]
+  /** For objects that are compared one at a time: all such objects of the diff, and all objects of the changed files. */
+  listRelatedObjects?: ((version: Version) => readonly KubernetesObject[]) | undefined
 }
 
 /** An entry of a diff before it has ranges. */
@@ -23,6 +25,7 @@ export interface DiffDraft {
   permissions?: EntryDraft<PermissionChange>[]
   connections?: EntryDraft<ConnectionChange>[]
   audit?: EntryDraft<AuditChange>[]
+  auditFlags?: EntryDraft<AuditFlagChange>[]
   drivers?: EntryDraft<DriverChange>[]
   notes?: string[]
   notCompared?: { reason: string; cause: Cause }[]

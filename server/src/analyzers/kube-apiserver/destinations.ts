@@ -4,9 +4,10 @@ import { atEntry } from '../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ExplanationDraft, StepDraft } from '../contract/explanation.ts'
 import type { Finding } from '../contract/finding.ts'
+import { describeLogLocation } from './analysis/log-location.ts'
 import { findServersUsingFile, findWebhookKubeconfigs, readServerContext } from './analysis/named-files.ts'
 import { readKubeconfig } from './model/kubeconfig.ts'
-import { findMountOfPath, pathOnNode, resolveFileFlag, type ServerContext, STREAMS } from './model/review.ts'
+import { type ServerContext, STREAMS } from './model/review.ts'
 import { findStartErrors } from './rules/index.ts'
 
 /**
@@ -50,18 +51,6 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
   const url =
     kubeconfigs.length === 1 && kubeconfigs[0] ? readKubeconfig(kubeconfigs[0]).cluster?.text('server') : undefined
   return url && displayText(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
-}
-
-/** Describes where the log file ends up: on the node, in a shared volume, or only in the container. */
-function describeLogLocation(written: string, context: ServerContext): string {
-  const log = resolveFileFlag(context, 'audit-log-path')?.value
-  if (log === undefined) return written
-  const mount = findMountOfPath(log, context)
-  const path = mount && pathOnNode(log, mount)
-  if (path) return `${path} on the node`
-  if (mount?.isShared) return `${log}, in a volume that another container mounts`
-  const isLost = mount ? mount.source === 'pod' : !context.server.incomplete
-  return `${log} in the container${isLost ? ', and lost with the pod' : ''}`
 }
 
 /** The step for an error of `check` that keeps a server from starting. Its `cause` also becomes a note of the answer. */

@@ -2,7 +2,7 @@
 import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'
 import { quoteIfNeeded } from '../../analyzers/shared/quoting.ts'
 import { formatAuditChange } from '../../analyzers/shared/recordings.ts'
-import type { AuditChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
+import type { AuditChange, AuditFlagChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 
 /**
@@ -38,8 +38,9 @@ export interface Described {
  * Formats permission, audit and driver entries. Connections are formatted separately, because several entries can share
  * a line.
  */
-export const describeDiffEntries = ({ permissions, audit, drivers }: Diff): Described[] => [
+export const describeDiffEntries = ({ permissions, audit, auditFlags = [], drivers }: Diff): Described[] => [
   ...permissions.map(describePermission),
+  ...auditFlags.map(describeAuditFlag),
   ...audit.map(describeAudit),
   ...drivers.map(describeDriver),
 ]
@@ -95,14 +96,21 @@ function describeAudit(entry: AuditChange): Described {
   return { entry, title: 'Audit log', lines: [line] }
 }
 
+function describeAuditFlag(entry: AuditFlagChange): Described {
+  // "may lose:" does not fit before a whole sentence.
+  const line = draftDiffLine(entry.dependsOn ? '~' : auditSignOf(entry), `--${entry.flag}: ${entry.effect}`, entry)
+  return { entry, title: 'Audit log', lines: [line] }
+}
+
 /** Summarizes audit entries by their direction. A count would mislead, because each entry is an example of many requests. */
 export const AUDIT_EFFECTS = {
   less: 'less audit logging',
   more: 'more audit logging',
   'other stages': 'audit logging at other stages',
+  elsewhere: 'audit logging to another place',
 } as const
 
-function auditSignOf({ logs }: AuditChange): '-' | '+' | '~' {
+function auditSignOf({ logs }: AuditChange | AuditFlagChange): '-' | '+' | '~' {
   if (logs === 'less') return '-'
   return logs === 'more' ? '+' : '~'
 }

@@ -35,13 +35,13 @@ function formatPremise({ onlyWith, onlyIf }: DiffEntry): string | undefined {
 }
 
 /** Lists the gains, and the changes of audit logs and mounts. Dangerous effects come first, so that a shortened list keeps them. */
-function listEffects({ permissions, connections, audit, drivers }: Diff): string[] {
+function listEffects({ permissions, connections, audit, auditFlags = [], drivers }: Diff): string[] {
   const effects = [
     ...permissions
       .filter(({ change }) => change === 'gained')
       .map(({ rule, danger }) => ({ text: formatPermissions(rule), danger })),
     ...connections.flatMap(entry => describeOpening(entry).map(text => ({ text, danger: entry.danger }))),
-    ...audit.map(({ logs, danger }) => ({ text: AUDIT_EFFECTS[logs], danger })),
+    ...[...audit, ...auditFlags].map(({ logs, danger }) => ({ text: AUDIT_EFFECTS[logs], danger })),
     ...drivers.map(({ driver, danger }) => ({ text: `a change of the mounts of ${driver}`, danger })),
   ]
   return distinct([

@@ -55,12 +55,12 @@ export function isPolicyFileOfServer(server: KubernetesObject, uri: string): boo
     return false
   const folder = server.uri.slice(0, -nameOf(server.uri).length)
   const endOf = (path: string) => path.split('/').slice(-2).join('/')
-  const paths = server.memo(pathsOfFiles)['audit-policy-file']
+  const paths = server.memo(listFlagFilePaths)['audit-policy-file']
   return paths.some(path => uri === folder + nameOf(path) || endOf(uri) === endOf(path))
 }
 
 function namesFile(server: KubernetesObject, flag: FileFlag, uri: string): boolean {
-  const names = server.memo(pathsOfFiles)[flag].map(nameOf)
+  const names = server.memo(listFlagFilePaths)[flag].map(nameOf)
   return names.length > 0 && (server.uri === uri || names.includes(nameOf(uri)))
 }
 
@@ -81,7 +81,7 @@ export function findServerVersion(uri: string, objects: readonly KubernetesObjec
  * Returns the paths under which each flag's file is known. They can differ between the container, the node and the host
  * of a kind cluster.
  */
-function pathsOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
+export function listFlagFilePaths(object: KubernetesObject): Record<FileFlag, string[]> {
   const context = object.memo(readServerContext)
   const pathsOf = (flag: FileFlag): string[] => {
     const path = context && resolveFileFlag(context, flag)?.value
