@@ -10,6 +10,7 @@ import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { INSTALLER_ANNOTATION } from '../../objects/installer-annotations.ts'
 import { type KubernetesObject, readWrittenText } from '../../objects/object.ts'
 import { findKnownFields } from '../../workspace/gitops/known-fields.ts'
+import { hasPassiveKind } from '../../workspace/targets/generated-objects.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { nodeToValue } from '../../yaml/value.ts'
@@ -29,7 +30,7 @@ export interface AccessField extends Field {
 
 const ACCESS_KIND =
   /rbac|(?:Cluster|Global)Role|RoleBinding|RoleTemplate|CIDRGroup|NetworkSet|GeneratingPolicy|AuthorizationPolicy|IdentityMapping|AccessEntry|^HelmChart(?:Config)?$/i
-const ACCESS_KEY = /rbac|rolebinding|clusterrole|roleref|serviceaccount(?:name)?$|networkpolic|impersonat/i
+export const ACCESS_KEY = /rbac|rolebinding|clusterrole|roleref|serviceaccount(?:name)?$|networkpolic|impersonat/i
 const ACCESS_TEXT = /\broleRef\b|\brbac\.authorization\.k8s\.io\b|\bkind"?: *"?\w*NetworkPolicy\b|\bsystem:masters\b/
 
 /** The keys of aws-auth, and the flags with which kube-apiserver skips RBAC or admits anonymous users. */
@@ -49,15 +50,25 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
   if ([...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS].includes(kind) || findKnownFields(object))
     return fields.filter(field => isActiveMetadata(field, kind)).map(field => ({ ...field, countsIf: [] }))
   const isWorkload = findPodPath(object) !== undefined
-  const isCustom = !isWorkload && !isBuiltInGroup(groupOfApiVersion(object.apiVersion ?? ''))
+  const isCustom = !isWorkload && !hasPassiveKind(object) && !isBuiltInGroup(groupOfApiVersion(object.apiVersion ?? ''))
+  // A rule that validates roles names their API too.
+  const onlySettingsCount = !isWorkload && hasPassiveKind(object)
   return fields.flatMap((field): AccessField | AccessField[] => {
-    if (isWorkload && field.isUnresolved && IDENTITY_FIELD.test(field.name)) return { ...field, countsIf: [] }
+    if (isWorkload && isUnresolvedIdentity(field)) return { ...field, countsIf: [] }
     if (/^(?:apiVersion|kind|metadata|status|sops)\b/.test(field.name)) return []
     if (isCustom && ACCESS_KIND.test(kind)) return { ...field, countsIf: ['added', 'removed'] }
     if (isCustom && ACCESS_KEY.test(field.name)) return { ...field, countsIf: ['added'] }
-    return listAccessTexts(field).map(text => ({ ...field, text, countsIf: isWorkload ? [] : ['added', 'removed'] }))
+    return listAccessTexts(field, onlySettingsCount).map(text => ({
+      ...field,
+      text,
+      countsIf: isWorkload ? [] : ['added', 'removed'],
+    }))
   })
 }
+
+/** encrypted-changes.ts reports an encrypted one. */
+const isUnresolvedIdentity = ({ name, text, isUnresolved }: Field): boolean =>
+  isUnresolved && IDENTITY_FIELD.test(name) && !text.startsWith('ENC[')
 
 function isActiveMetadata({ name, text }: Field, kind: string): boolean {
   if (!name.startsWith('metadata.')) return false
@@ -67,11 +78,11 @@ function isActiveMetadata({ name, text }: Field, kind: string): boolean {
 }
 
 /** A string can hold many manifests, of which only some speak of access. Audit policies in strings are compared. */
-function listAccessTexts({ name, text }: Field): string[] {
+function listAccessTexts({ name, text }: Field, onlySettingsCount: boolean): string[] {
   const isSetting = AUTHORIZATION_SETTING.test(name)
   return text
     .split(/^---/m)
-    .filter(part => isSetting || ACCESS_TEXT.test(part) || AUTHORIZATION_SETTING.test(part))
+    .filter(part => isSetting || AUTHORIZATION_SETTING.test(part) || (!onlySettingsCount && ACCESS_TEXT.test(part)))
     .filter(part => !/audit\.k8s\.io\/|kind: CustomResourceDefinition/.test(part))
     .map(part => part.replace(/^\s*(?:#.*|(?:- )?"?(?:image|tag|digest)"?:.*)?$\n?/gm, '').trim())
 }

@@ -81,7 +81,8 @@ function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, 
       isFileUnchanged(path, snapshots)
     )
   }
-  const isHandedOver = causes[0].version === 'after' && causes.every(wasApplied) && !allTargets.after.some(isEntryPoint)
+  const hasApplication = snapshots.after.project().entryFiles().length > 0
+  const isHandedOver = !hasApplication && causes[0].version === 'after' && causes.every(wasApplied)
   return isHandedOver ? ['whether anyone applies these files without the deleted application'] : []
 }
 

@@ -108,6 +108,7 @@ function* findSwitchedApplications(snapshots: Versions<Snapshot>) {
         const reason = `${formatKindAndName(object)}, which ${parentNames[0]} ${verb}`
         return {
           item: { target: nameOf(resolvePath(object.uri)), reason },
+          uri: object.uri,
           policyUris: listPolicyUris(application),
           isParentSwitched: !hasParentIn(otherVersion(version), application),
         }
@@ -117,7 +118,7 @@ function* findSwitchedApplications(snapshots: Versions<Snapshot>) {
 }
 
 /**
- * Lists the applications whose root is added or removed, unless `known` has their objects. Without the root, they count as applied
+ * Lists the applications whose root is added or removed, unless `known` has them or their objects. Without the root, they count as applied
  * by hand, so no comparison shows a change.
  */
 export function* listSwitchedRoots(snapshots: Versions<Snapshot>, known: Diff): Task<NotCompared[]> {
@@ -127,6 +128,7 @@ export function* listSwitchedRoots(snapshots: Versions<Snapshot>, known: Diff): 
     ),
   )
   return (yield* findSwitchedApplications(snapshots))
+    .filter(({ uri }) => !known.notCompared.some(({ location }) => location?.uri === uri))
     .filter(({ isParentSwitched, policyUris }) => isParentSwitched && !policyUris.some(uri => listedUris.has(uri)))
     .map(({ item }) => item)
 }

@@ -43,7 +43,8 @@ function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Ku
     .map(key => [key, item.text(key)] as const)
     .filter(([key, text]) => key === 'name' || text !== '')
   const root = changeFieldAt(withTextFields(undefined, []), ['metadata'], () => withTextFields(undefined, names))
-  return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root })), hash }
+  const patches = [{ path: [], object, at: item.path }]
+  return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root, patches })), hash }
 }
 
 /** Applies the options of a generator and the type of a Secret. A merge keeps labels and annotations, but not "immutable", and cannot turn the hash on. */

@@ -49,6 +49,16 @@ export function findChangedInputKeys(before: readonly GapInput[], after: readonl
     .sort()
 }
 
+/** The keys that are true in `before`, and not in `after`. */
+export function findDisabledKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
+  const [old, current] = [collectValuesByPath(before), collectValuesByPath(after)]
+  const isTrue = (values: readonly (Node | string)[] = []) => {
+    const last = values.at(-1)
+    return typeof last === 'string' ? last.endsWith('=true') : last?.type === 'scalar' && last.value === true
+  }
+  return [...old.keys()].filter(key => isTrue(old.get(key)) && !isTrue(current.get(key)))
+}
+
 const isSameText = (a: GapInput, b: GapInput | undefined): boolean =>
   !('node' in a) && JSON.stringify(a) === JSON.stringify(b)
 
