@@ -1,22 +1,25 @@
 /** The entry point of `diff` for network policies: lists the connections that a change opens and closes. */
 
+import type { ConnectionChange } from '../../../api/diff.ts'
 import type { Request } from '../../../api/request.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mapVersions } from '../../../objects/changes.ts'
-import type { Compared, DiffDraft } from '../../contract/diff.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { findChangedPolicies } from '../../shared/policy-sets.ts'
 import { listNeededConnections } from '../allow/needed.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../evaluate/policy-of.ts'
 import { indexPolicyPlaces } from '../evaluate/policy-places.ts'
+import { withStoredTypes } from '../model/stored-types.ts'
 import { createVersionViews } from './allowed-peers.ts'
-import { buildEndClasses, type NetworkVersion } from './ends.ts'
-import { mergeRowsIntoEntries } from './entries.ts'
+import { buildEndClasses, type EndClass, type NetworkVersion } from './ends.ts'
+import { type EntryContext, mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
 import { listNewHooks, listUncomparedPolicies } from './not-compared.ts'
 import { readNetworkPolicySet } from './policy-sets.ts'
 import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
 import { findChangedRows } from './rows.ts'
+import { findUpdateRows, keepsStoredTypes } from './stored-types.ts'
 import { createInfluences } from './suspects.ts'
 import { listWorkloadChanges } from './workload-changes.ts'
 
@@ -24,15 +27,16 @@ import { listWorkloadChanges } from './workload-changes.ts'
  * Lists the connections that a change opens or closes, apart from the intended connections in `except`. Pods that the
  * policies treat alike are compared once, as a class. An added or removed workload gets a single entry.
  */
-export function* diffConnections({ changes, except, ...compared }: Compared): Task<DiffDraft> {
+export function* diffConnections(compared: Compared): Task<DiffDraft> {
+  const { changes, except } = compared
   const versions = mapVersions(version => networkVersion(compared[version], except))
-  const { objects, context } = compared.before
+  const { before } = compared
   const places = indexPolicyPlaces(
-    objects,
-    object => readNetworkPolicyObject(object, context),
+    before.objects,
+    object => readNetworkPolicyObject(object, before.context),
     versions.before.evaluator.index,
   )
-  const intendedConnections = listNeededConnections(except, context.cluster, places)
+  const intendedConnections = listNeededConnections(except, before.context.cluster, places)
   const comparison = {
     ...versions,
     changes,
@@ -47,27 +51,43 @@ export function* diffConnections({ changes, except, ...compared }: Compared): Ta
   const classesInBothVersions = listKeptEnds(podClasses, removedNamespaces, versions)
   const views = createVersionViews(podClasses, versions)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
-  const portChanges = yield* findChangedRows(classesInBothVersions, comparison)
+  const context = { ...comparison, kept: classesInBothVersions, views, gapsOf, removedNamespaces }
+  const updateEntries = yield* listUpdateEntries(compared, podClasses, context)
   const connections = [
-    ...(yield* mergeRowsIntoEntries(portChanges, {
-      ...comparison,
-      kept: classesInBothVersions,
-      views,
-      gapsOf,
-      removedNamespaces,
-    })),
+    ...(yield* mergeRowsIntoEntries(yield* findChangedRows(context.kept, context), context)),
+    ...updateEntries,
     ...(yield* flatMapTask(podClasses, podClass => listWorkloadChanges(podClass, views, changes))),
   ]
   return {
     connections,
     notCompared: [...listUncomparedPolicies(versions, changes), ...listNewHooks(compared.after.objects, changes)],
     notes: notes(),
-    findChangedPolicies: () =>
-      findChangedPolicies(
+    findChangedPolicies: () => [
+      ...findChangedPolicies(
         mapVersions(version => compared[version].objects),
         () => readNetworkPolicySet,
       ),
+      // Rules that only move between policies are equal as sets, but an update can still change connections.
+      ...updateEntries.map(({ causes: [{ version, object }] }) => ({ version, object, rules: [] })),
+    ],
   }
+}
+
+/** Compares the versions again, with the policyTypes that an update keeps. */
+function* listUpdateEntries(
+  { after, changes, except }: Compared,
+  ends: readonly EndClass[],
+  context: EntryContext,
+): Task<EntryDraft<ConnectionChange>[]> {
+  if (!after.objects.some(object => keepsStoredTypes(object, changes))) return []
+  const evaluator = createEvaluatorForObjects(after.objects, after.context, except, object => {
+    const policy = readNetworkPolicyObject(object, after.context)
+    const stored = keepsStoredTypes(object, changes) && changes.counterpart('after', object)
+    return stored ? withStoredTypes(policy, stored) : policy
+  })
+  const update = { ...context, after: { ...context.after, evaluator }, isUpdate: true }
+  const rows = yield* findUpdateRows(context.kept, update, context)
+  return yield* mergeRowsIntoEntries(rows, { ...update, views: createVersionViews(ends, update) })
 }
 
 const networkVersion = ({ objects, context }: Compared['after'], requests: readonly Request[]): NetworkVersion => ({

@@ -22,6 +22,8 @@ export interface Comparison extends Versions<NetworkVersion> {
   influences: Influences
   /** The connections that the change is meant to open. */
   wanted: readonly NeededConnection[]
+  /** `after` has the policyTypes that an update keeps. */
+  isUpdate?: boolean
 }
 
 /** One change between pods and their peers. */
@@ -63,9 +65,22 @@ const decideInBothVersions = (
 })
 
 /** A pod class or an address group. Only its first member is compared with the ends of a request. */
-type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
+export type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
-function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
+/** A group without ranges is one end that rules name, such as a DNS name. */
+export const toAddressEnd = ({ ranges, example }: AddressGroup): End => ({
+  before: example,
+  after: example,
+  members: countAddresses(ranges) <= 1n ? [{ pod: example }] : [],
+})
+
+export function findChangeWithPeer(
+  selectedEnd: End,
+  side: TrafficSide,
+  peer: End,
+  comparison: Comparison,
+): PortChange | undefined {
+  const [from, to] = side === 'egress' ? [selectedEnd, peer] : [peer, selectedEnd]
   const change = findPortChange(
     decideInBothVersions('egress', from, to, comparison),
     decideInBothVersions('ingress', from, to, comparison),
@@ -138,15 +153,7 @@ function* findRowsBetweenPods(
 function findRowsWithAddresses(selectedEnd: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, selectedEnd[version]))
   return groupOutsideAddresses(policies, side, comparison).flatMap(addresses => {
-    const { ranges, example } = addresses
-    // A group without ranges is one end that rules name, such as a DNS name.
-    const peer = {
-      before: example,
-      after: example,
-      members: countAddresses(ranges) <= 1n ? [{ pod: example }] : [],
-    }
-    const change =
-      side === 'egress' ? changeBetween(selectedEnd, peer, comparison) : changeBetween(peer, selectedEnd, comparison)
+    const change = findChangeWithPeer(selectedEnd, side, toAddressEnd(addresses), comparison)
     return change ? { selectedEnd, change, pods: [], addresses } : []
   })
 }

@@ -24,8 +24,8 @@ export function createEvaluatorForObjects(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[] = [],
+  read = (object: KubernetesObject) => readNetworkPolicyObject(object, context),
 ): Evaluator {
-  const read = (object: KubernetesObject) => readNetworkPolicyObject(object, context)
   const usesCilium = requests.some(request => 'from' in request && showsCilium(request, context.cluster))
   return createEvaluator(indexPolicies(policiesByNamespace(objects), read, context.cluster, usesCilium))
 }

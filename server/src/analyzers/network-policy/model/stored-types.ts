@@ -1,6 +1,8 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
+import { effectivePolicyTypes } from './defaults.ts'
 import { policyApiOf } from './kinds.ts'
+import type { NetworkPolicy } from './model.ts'
 import { readLatestNetworkPolicy } from './read.ts'
 
 /**
@@ -12,6 +14,12 @@ export function changesDefaultTypes(object: KubernetesObject, counterpart: Kuber
   if (!counterpart || !omitsTypes(object) || !omitsTypes(counterpart)) return false
   return hasEgressRules(object) !== hasEgressRules(counterpart)
 }
+
+/** Returns the policy as the cluster has it after an update from `counterpart`. */
+export const withStoredTypes = (policy: NetworkPolicy, counterpart: KubernetesObject): NetworkPolicy => ({
+  ...policy,
+  policyTypes: effectivePolicyTypes(counterpart.memo(readLatestNetworkPolicy)),
+})
 
 const omitsTypes = (object: KubernetesObject): boolean =>
   policyApiOf(object) === 'kubernetes' &&
