@@ -39,7 +39,7 @@ const factsIn = ({ permissions, connections }: Diff): string[] => [
     permissionFacts(kind === 'ServiceAccount' ? `system:serviceaccount:${own}:${name}` : name, namespace, rule),
   ),
   ...connections.flatMap(({ from, to, after }) =>
-    after.map(({ protocol, first }) => `${from.name} -> ${to.name} ${protocol} ${first}`),
+    after.map(port => `${from.name} -> ${to.name} ${port.protocol} ${'name' in port ? port.name : port.first}`),
   ),
 ]
 

@@ -1,6 +1,7 @@
 /** Normalizes diff entries, so that they can be compared regardless of their grouping. */
-import type { ConnectionChange, ConnectionEnd, PermissionChange } from '../../../server/src/api/diff.ts'
-import type { PortRange } from '../../../server/src/api/explanation.ts'
+
+import { selectPortRanges } from '../../../server/src/analyzers/shared/port-ranges.ts'
+import type { ConnectionChange, ConnectionEnd, DiffPort, PermissionChange } from '../../../server/src/api/diff.ts'
 import { memoize } from '../../../server/src/base/memoize.ts'
 import { formatIp, parseIp } from '../../../server/src/kubernetes/ip.ts'
 
@@ -33,8 +34,8 @@ export function isIn({ workloads = [], ranges = [], names = [] }: ConnectionEnd,
     .some(([first, last]) => first?.family === ip.family && last && first.value <= ip.value && ip.value <= last.value)
 }
 
-export const hasPort = (ranges: readonly PortRange[], protocol: string, port: number): boolean =>
-  ranges.some(one => one.protocol === protocol && one.first <= port && port <= one.last)
+export const hasPort = (ports: readonly DiffPort[], protocol: string, port: number): boolean =>
+  selectPortRanges(ports).some(one => one.protocol === protocol && one.first <= port && port <= one.last)
 
 export const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const
 
@@ -49,7 +50,7 @@ export function edgesOf(entries: readonly Connection[]): { ends: string[]; ports
       ),
     )
   const ports = entries
-    .flatMap(({ before, after }) => [...before, ...after])
+    .flatMap(({ before, after }) => selectPortRanges([...before, ...after]))
     .flatMap(({ first, last }) => [first - 1, first, last, last + 1])
   return {
     ends: [...new Set([...ends.flatMap(({ workloads = [] }) => workloads), ...addresses])],

@@ -1,4 +1,6 @@
+import type { DiffPort } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { formatShortList, unquoted } from './quoting.ts'
 
 /** Joins adjacent ranges that different rules allow. */
@@ -12,10 +14,29 @@ export function joinPortRanges(ports: readonly PortRange[]): PortRange[] {
   return joined
 }
 
-/** "TCP 5432, UDP 53", "every UDP port", "every port" */
-export function formatPortRanges(ports: readonly PortRange[]): string {
-  const words = joinPortRanges(ports).map(formatRange)
-  return words.filter(word => word.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, unquoted)
+export const selectPortRanges = (ports: readonly DiffPort[]): PortRange[] => ports.filter(port => 'first' in port)
+
+export const isOnlyPort = (ports: DiffPort, port: number | string | undefined): boolean =>
+  'name' in ports ? ports.name === port : ports.first === port && ports.last === port
+
+export const listExcludedPorts = (ports: readonly DiffPort[]): DiffPort[] =>
+  ports.flatMap(port => ('first' in port && port.except?.map(name => ({ protocol: port.protocol, name }))) || [])
+
+/** "TCP 5432, UDP 53", "every UDP port", "every port", "TCP http", "every TCP port but TCP http" */
+export function formatPortRanges(ports: readonly DiffPort[]): string {
+  const words = [...joinPortRanges(selectPortRanges(ports)).map(formatRange), ...formatNames(ports)]
+  const isEveryPort = words.filter(word => word.startsWith('every')).length === 3
+  const excluded = listExcludedPorts(ports)
+  const text = isEveryPort ? 'every port' : formatShortList(words, unquoted)
+  return excluded.length > 0 ? `${text} but ${formatPortRanges(excluded)}` : text
+}
+
+/** A name that is listed for each protocol is still one port: "port http". */
+function formatNames(ports: readonly DiffPort[]): string[] {
+  const named = ports.filter(port => 'name' in port)
+  return [...groupBy(named, ({ name }) => name)].flatMap(([name, uses]) =>
+    uses.length === PROTOCOLS.length ? `port ${name}` : uses.map(({ protocol }) => `${protocol} ${name}`),
+  )
 }
 
 function formatRange({ protocol, first, last }: PortRange): string {

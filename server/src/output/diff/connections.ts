@@ -1,10 +1,14 @@
 /**
  * Formats changed connections for a diff report. New and newly isolated pods get a list of their allowed connections.
  */
-import { formatPortRanges, invertPortRanges } from '../../analyzers/shared/port-ranges.ts'
+import {
+  formatPortRanges,
+  invertPortRanges,
+  listExcludedPorts,
+  selectPortRanges,
+} from '../../analyzers/shared/port-ranges.ts'
 import { quoteIfNeeded } from '../../analyzers/shared/quoting.ts'
-import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
-import type { PortRange } from '../../api/explanation.ts'
+import type { AllowedPeers, ConnectionChange, DiffPort, WorkloadChange } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
@@ -45,7 +49,7 @@ function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
 function portLines(entry: ConnectionChange): DraftLine[] {
   const { from, to, side, before: closedPorts, after: openedPorts, dependsOn } = entry
   const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
-  const closedText = invertPortRanges(closedPorts).length > 0 ? `${peer} on ${portsInShort(closedPorts)}` : peer
+  const closedText = listOtherPorts(closedPorts).length > 0 ? `${peer} on ${portsInShort(closedPorts)}` : peer
   const lines: DraftLine[] = []
   if (openedPorts.length > 0)
     lines.push({ ...draftDiffLine('+', `${peer} on ${portsInShort(openedPorts)}`, entry), counts: 'opened' })
@@ -67,11 +71,17 @@ function brokenCallLines({ brokenCalls = [], dependsOn }: ConnectionChange): Dra
   })
 }
 
+const listOtherPorts = (ports: readonly DiffPort[]): DiffPort[] => [
+  ...invertPortRanges(selectPortRanges(ports)),
+  ...listExcludedPorts(ports),
+]
+
 /** "TCP 80", "every port but TCP 5432" */
-function portsInShort(ports: readonly PortRange[]): string {
-  const rest = invertPortRanges(ports)
-  return rest.length > 0 && rest.length < ports.length
-    ? `every port but ${formatPortRanges(rest)}`
+function portsInShort(ports: readonly DiffPort[]): string {
+  const ranges = selectPortRanges(ports)
+  const gapCount = invertPortRanges(ranges).length
+  return gapCount > 0 && gapCount < ranges.length && ranges.length === ports.length
+    ? `every port but ${formatPortRanges(listOtherPorts(ports))}`
     : formatPortRanges(ports)
 }
 

@@ -8,6 +8,7 @@ import { listAnd } from '../../../base/wording.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { selectsLabels } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
+import { isOnlyPort } from '../../shared/port-ranges.ts'
 import { findRuleCorrections, haveEvidence, type RuleCorrection } from '../analysis/diagnosis/corrections.ts'
 import { withoutTypo } from '../analysis/diagnosis/label-typo.ts'
 import type { PolicySelectorMistake } from '../analysis/diagnosis/policy-selector.ts'
@@ -96,7 +97,7 @@ const isUnseen = ({ workloads = [], ranges = [], names = [] }: ConnectionEnd): b
  * port.
  */
 const closesOnlyPort = ({ before }: ConnectionChange, { part }: RuleCorrection): boolean =>
-  'port' in part && before.every(({ first, last }) => first === part.port && last === part.port)
+  'port' in part && before.every(port => isOnlyPort(port, part.port))
 
 /**
  * Corrects a podSelector that selects no pods. The policy then isolates the pods. If that closes a connection, the edit

@@ -20,7 +20,9 @@ import type { TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { allowedPortsAsWritten, describeSideDependency } from '../reach/sides.ts'
 import { createPodNamer, nameAddressGroups, type PodNamer } from './end-names.ts'
-import type { EndClass, Member, NetworkVersion } from './ends.ts'
+import type { EndClass, Member } from './ends.ts'
+import type { Comparison } from './rows.ts'
+import { restorePortNames, type StandIns } from './stand-in-ports.ts'
 
 /** The pods of one version. */
 export interface View {
@@ -28,17 +30,18 @@ export interface View {
   ends: readonly EndClass[]
   namer: PodNamer
   evaluator: Evaluator
+  standIns: StandIns
 }
 
 /** Computed lazily, because most diffs need neither view. */
 export type Views = Versions<() => View>
 
-export const createVersionViews = (everyEnd: readonly EndClass[], versions: Versions<NetworkVersion>): Views =>
+export const createVersionViews = (everyEnd: readonly EndClass[], comparison: Comparison): Views =>
   mapVersions(version =>
     once(() => {
       const ends = everyEnd.filter(({ onlyIn }) => onlyIn !== otherVersion(version))
       const namer = createPodNamer(ends.flatMap(({ members }) => members))
-      return { version, ends, namer, evaluator: versions[version].evaluator }
+      return { version, ends, namer, evaluator: comparison[version].evaluator, standIns: comparison.standIns }
     }),
   )
 
@@ -109,7 +112,7 @@ export function nameAllowedPeers(
   side: TrafficSide,
   view: View,
 ): AllowedPeers[] {
-  const exactPeers = groupAllowedPeers(links, view.namer)
+  const exactPeers = groupAllowedPeers(links, view)
   const podLink = links.find(({ members }) => members.some(member => !member.pod.hostNetwork))
   const openPorts = findPortsOpenToEveryPod(pod, side, view)
   // If all ports are open, only the peers' policies limit the connections, so the exact list is the useful one.
@@ -119,10 +122,10 @@ export function nameAllowedPeers(
   const summarizedPeers = [
     {
       name: 'every pod (if its policies allow it)',
-      ports: joinPortRanges(openPorts),
+      ports: restorePortNames(openPorts, view.standIns),
       ...(gap !== undefined && { dependsOn: [gap] }),
     },
-    ...groupAllowedPeers(remainingLinks, view.namer),
+    ...groupAllowedPeers(remainingLinks, view),
   ]
   return summarizedPeers.length < exactPeers.length ? summarizedPeers : exactPeers
 }
@@ -149,7 +152,7 @@ function splitOffPorts(link: Link, ports: PortSet<unknown>): Link[] {
  * Merges the peers that have the same allowed ports and depend on the same unknown facts, and gives them short names
  * such as "every pod in shop".
  */
-function groupAllowedPeers(links: readonly Link[], namer: PodNamer): AllowedPeers[] {
+function groupAllowedPeers(links: readonly Link[], { namer, standIns }: View): AllowedPeers[] {
   return [...groupBy(links, ({ portsKey, gap: unknownFacts }) => `${portsKey} ${unknownFacts}`).values()].flatMap(
     similarLinks => {
       const [{ ports, gap: unknownFacts }] = similarLinks as [Link]
@@ -160,7 +163,7 @@ function groupAllowedPeers(links: readonly Link[], namer: PodNamer): AllowedPeer
       ]
       return names.map(peerName => ({
         ...peerName,
-        ports,
+        ports: restorePortNames(toPortSet(ports), standIns),
         ...(unknownFacts !== undefined && { dependsOn: [unknownFacts] }),
       }))
     },

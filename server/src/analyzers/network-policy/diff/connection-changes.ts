@@ -3,7 +3,7 @@
 import type { ConnectionChange } from '../../../api/diff.ts'
 import type { Request } from '../../../api/request.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { mapVersions } from '../../../objects/changes.ts'
+import { mapVersions, VERSIONS } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { findChangedPolicies } from '../../shared/policy-sets.ts'
 import { listNeededConnections } from '../allow/needed.ts'
@@ -12,13 +12,14 @@ import { createEvaluatorForObjects, readNetworkPolicyObject } from '../evaluate/
 import { indexPolicyPlaces } from '../evaluate/policy-places.ts'
 import { withStoredTypes } from '../model/stored-types.ts'
 import { createVersionViews } from './allowed-peers.ts'
-import { buildEndClasses, type EndClass, type NetworkVersion } from './ends.ts'
+import { buildEndClasses, type EndClass, listPoliciesOfBothVersions, type NetworkVersion } from './ends.ts'
 import { type EntryContext, mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
 import { listNewHooks, listUncomparedPolicies } from './not-compared.ts'
 import { readNetworkPolicySet } from './policy-sets.ts'
 import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
 import { findChangedRows } from './rows.ts'
+import { createStandIns } from './stand-in-ports.ts'
 import { findUpdateRows, keepsStoredTypes } from './stored-types.ts'
 import { createInfluences } from './suspects.ts'
 import { listWorkloadChanges } from './workload-changes.ts'
@@ -37,7 +38,12 @@ export function* diffConnections(compared: Compared): Task<DiffDraft> {
     versions.before.evaluator.index,
   )
   const intendedConnections = listNeededConnections(except, before.context.cluster, places)
+  const standIns = createStandIns(listPoliciesOfBothVersions(versions), [
+    ...VERSIONS.flatMap(version => versions[version].cluster.workloads.flatMap(({ ports }) => ports)),
+    ...intendedConnections.flatMap(({ ports }) => ports),
+  ])
   const comparison = {
+    standIns,
     ...versions,
     changes,
     influences: createInfluences(versions, changes),
@@ -46,10 +52,11 @@ export function* diffConnections(compared: Compared): Task<DiffDraft> {
   const podClasses = buildEndClasses(
     comparison,
     intendedConnections.flatMap(({ from, to }) => [from, to]),
+    standIns,
   )
   const removedNamespaces = findRemovedNamespaces(versions)
   const classesInBothVersions = listKeptEnds(podClasses, removedNamespaces, versions)
-  const views = createVersionViews(podClasses, versions)
+  const views = createVersionViews(podClasses, comparison)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
   const context = { ...comparison, kept: classesInBothVersions, views, gapsOf, removedNamespaces }
   const updateEntries = yield* listUpdateEntries(compared, podClasses, context)

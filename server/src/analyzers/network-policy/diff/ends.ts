@@ -19,6 +19,7 @@ import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { findPodDistinctions } from '../reach/distinctions.ts'
 import { formatUniqueWorkloadTitles, listReachEndpoints, OTHER_POD } from '../reach/endpoints.ts'
 import { classifyPods, withUnselectedAccount } from '../reach/pod-classes.ts'
+import type { StandIns } from './stand-in-ports.ts'
 import { createUnseenPods, type UnseenPod } from './unseen-pods.ts'
 
 export interface NetworkVersion {
@@ -64,7 +65,11 @@ interface ClassifiedPod {
  * Groups the workloads of both versions, and placeholders for pods that are in no file, into classes. Added, removed
  * and changed workloads and `requestedEnds` get their own classes.
  */
-export function buildEndClasses(versions: Versions<NetworkVersion>, requestedEnds: readonly Endpoint[]): EndClass[] {
+export function buildEndClasses(
+  versions: Versions<NetworkVersion>,
+  requestedEnds: readonly Endpoint[],
+  standIns: StandIns,
+): EndClass[] {
   const workloads = mapVersions(version => podsByTitle(versions[version].cluster))
   const placeholders = listUnseenPods(
     versions,
@@ -73,7 +78,7 @@ export function buildEndClasses(versions: Versions<NetworkVersion>, requestedEnd
   )
   const pairs = [
     ...pairWorkloads(workloads),
-    ...placeholders.map(placeholder => pairPlaceholder(placeholder, versions)),
+    ...placeholders.map(placeholder => pairPlaceholder(placeholder, versions, standIns)),
   ]
   const podsByKey = groupBy(classifyPairs(pairs, versions, requestedEnds), ({ key }) => key)
   return Array.from(podsByKey.values(), equivalentPods => createEndClass(equivalentPods, versions))
@@ -91,10 +96,15 @@ function pairWorkloads(workloads: Versions<ReadonlyMap<string, PodEndpoint>>): P
 }
 
 /** A placeholder exists in both versions. Only its Namespace's labels can differ. */
-const pairPlaceholder = (placeholder: UnseenPod, versions: Versions<NetworkVersion>): PairedPod => ({
-  member: { ...placeholder, title: placeholder.pod.title },
-  ...mapVersions(version => withClusterLabels(withUnselectedAccount(placeholder.pod), versions[version].cluster)),
-})
+function pairPlaceholder(placeholder: UnseenPod, versions: Versions<NetworkVersion>, standIns: StandIns): PairedPod {
+  const { title, ports } = placeholder.pod
+  const unknownPorts = standIns.ports.filter(({ name }) => !ports.some(port => port.name === name))
+  const pod = { ...withUnselectedAccount(placeholder.pod), ports: [...ports, ...unknownPorts], portsKnown: true }
+  return {
+    member: { ...placeholder, title },
+    ...mapVersions(version => withClusterLabels(pod, versions[version].cluster)),
+  }
+}
 
 /** Classifies the pods by each version's policies, and combines both results into one key. */
 function classifyPairs(
@@ -154,12 +164,12 @@ function listUnseenPods(
   return [
     ...knownPods.slice(workloads.length).map(pod => ({ pod })),
     ...createUnseenPods(knownPods, namespaces, listPoliciesOfBothVersions(versions), requestedEnds),
-    { pod: { ...OTHER_POD, portsKnown: true } },
+    { pod: OTHER_POD },
   ]
 }
 
 /** The baseline comes first, so `namedBy` is one of its policies if both versions have a selector. */
-const listPoliciesOfBothVersions = (versions: Versions<NetworkVersion>): IndexedPolicy[] =>
+export const listPoliciesOfBothVersions = (versions: Versions<NetworkVersion>): IndexedPolicy[] =>
   VERSIONS.flatMap(version => {
     const { namespaces, evaluator } = versions[version]
     return [...namespaces.flatMap(evaluator.index.inNamespace), ...evaluator.index.adminAndCiliumPolicies]

@@ -25,6 +25,13 @@ import type { TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import type { Peer } from '../model/model.ts'
 import { allowedPortsAsWritten, describeSideDependency, listDenialReasons } from '../reach/sides.ts'
+import {
+  addPossibleNames,
+  findAmbiguousPorts,
+  PORT_NUMBERS,
+  type StandIns,
+  selectNamedPorts,
+} from './stand-in-ports.ts'
 import { type Difference, listChangeSuspects } from './suspects.ts'
 
 export type Decisions = Record<TrafficSide, Versions<SideDecision>>
@@ -57,17 +64,34 @@ const undeniedPorts = ({ mayAllow, mayDeny }: SideDecision): PortSet<Reason> =>
     mayDeny.filter(({ reasons }) => reasons.some(({ rule }) => rule)),
   )
 
-const changeFor = memoizeByObject((a: SideDecision) =>
-  memoizeByObject((b: SideDecision) =>
-    memoizeByObject((c: SideDecision) =>
-      memoizeByObject((d: SideDecision) => {
-        const decisions = { egress: { before: a, after: b }, ingress: { before: c, after: d } }
-        return (
-          compare(decisions, allowedPortsAsWritten) ??
-          compare(decisions, possiblePorts) ??
-          compare(decisions, undeniedPorts)
-        )
-      }),
+/** Finds a change that needs one side's port name to be a number that the other side allows. */
+function compareNamesWithNumbers(decisions: Decisions, standIns: StandIns): PortChange | undefined {
+  if (standIns.ports.length === 0) return undefined
+  const names = unionOfPorts(
+    SIDES.flatMap(side =>
+      VERSIONS.flatMap(version => selectNamedPorts(allowedPortsAsWritten(decisions[side][version]), standIns)),
+    ),
+  )
+  if (names.length === 0) return undefined
+  const portsOf = (decision: SideDecision) => addPossibleNames(allowedPortsAsWritten(decision), names, standIns)
+  const change = compare(decisions, portsOf, standIns)
+  return change && { ...change, dependsOn: [...change.dependsOn, PORT_NUMBERS] }
+}
+
+const changeFor = memoizeByObject((standIns: StandIns) =>
+  memoizeByObject((a: SideDecision) =>
+    memoizeByObject((b: SideDecision) =>
+      memoizeByObject((c: SideDecision) =>
+        memoizeByObject((d: SideDecision) => {
+          const decisions = { egress: { before: a, after: b }, ingress: { before: c, after: d } }
+          return (
+            compare(decisions, allowedPortsAsWritten, standIns) ??
+            compare(decisions, possiblePorts, standIns) ??
+            compare(decisions, undeniedPorts, standIns) ??
+            compareNamesWithNumbers(decisions, standIns)
+          )
+        }),
+      ),
     ),
   ),
 )
@@ -76,7 +100,8 @@ const changeFor = memoizeByObject((a: SideDecision) =>
 export const findPortChange = (
   egress: Versions<SideDecision>,
   ingress: Versions<SideDecision>,
-): PortChange | undefined => changeFor(egress.before)(egress.after)(ingress.before)(ingress.after)
+  standIns: StandIns,
+): PortChange | undefined => changeFor(standIns)(egress.before)(egress.after)(ingress.before)(ingress.after)
 
 const SIDES = ['ingress', 'egress'] as const
 
@@ -85,7 +110,11 @@ const SIDES = ['ingress', 'egress'] as const
  * responsible rules, or undefined if nothing changes. `portsOf` defines which ports count as allowed. `openSides` are
  * the directions in which an unknown policy could cancel the change.
  */
-function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): PortChange | undefined {
+function compare(
+  decisions: Decisions,
+  portsOf: typeof allowedPortsAsWritten,
+  standIns: StandIns,
+): PortChange | undefined {
   const allowedPorts = mapVersions(version =>
     intersectPorts(portsOf(decisions.egress[version]), portsOf(decisions.ingress[version])),
   )
@@ -112,6 +141,9 @@ function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): P
   const differences = sideChanges.map(({ version, ports, shut: denyingDecision }) =>
     differenceIn(version, ports, denyingDecision),
   )
+  const isAmbiguous = VERSIONS.some(
+    version => findAmbiguousPorts(portsOnlyIn[version], allowedPorts[otherVersion(version)], standIns).length > 0,
+  )
   return {
     before: joinPortRanges(portsOnlyIn.before),
     after: joinPortRanges(portsOnlyIn.after),
@@ -124,6 +156,7 @@ function compare(decisions: Decisions, portsOf: typeof allowedPortsAsWritten): P
           decision => describeSideDependency(decision) ?? decision.unknownConditions.map(({ on }) => on),
         ),
       ),
+      ...(isAmbiguous ? [PORT_NUMBERS] : []),
     ],
     isFromUnresolvedPeer: differences.every(
       ({ open, reasons }) =>

@@ -15,11 +15,13 @@ import { allPolicyRules } from '../model/parts.ts'
 import type { EndClass, NetworkVersion } from './ends.ts'
 import { groupOutsideAddresses } from './outside.ts'
 import { findPortChange, type PortChange, withoutOpenedPorts } from './port-changes.ts'
+import type { StandIns } from './stand-in-ports.ts'
 import type { Influences } from './suspects.ts'
 
 export interface Comparison extends Versions<NetworkVersion> {
   changes: ObjectChanges
   influences: Influences
+  standIns: StandIns
   /** The connections that the change is meant to open. */
   wanted: readonly NeededConnection[]
   /** `after` has the policyTypes that an update keeps. */
@@ -84,6 +86,7 @@ export function findChangeWithPeer(
   const change = findPortChange(
     decideInBothVersions('egress', from, to, comparison),
     decideInBothVersions('ingress', from, to, comparison),
+    comparison.standIns,
   )
   return withoutIntendedPorts(change, from, to, comparison)
 }
@@ -92,7 +95,13 @@ function withoutIntendedPorts(change: PortChange | undefined, from: End, to: End
   if (!change || comparison.wanted.length === 0) return change
   const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isRequestedEnd(end, first.pod)
   const ports = comparison.wanted.flatMap(need => (is(need.from, from) && is(need.to, to) ? need.ports : []))
-  return ports.length > 0 ? withoutOpenedPorts(change, ports) : change
+  const podPorts = to.after.type === 'pod' ? to.after.ports : []
+  const numberedPorts = ports.flatMap(needed =>
+    needed.name === undefined
+      ? needed
+      : podPorts.flatMap(({ name, port }) => (name === needed.name ? { ...needed, port } : [])),
+  )
+  return ports.length > 0 ? withoutOpenedPorts(change, numberedPorts) : change
 }
 
 /**
@@ -133,7 +142,7 @@ function* findRowsBetweenPods(
     const egress = decisionsOf('egress', from)
     for (const [toIndex, { to, ingress }] of destinations.slice(0, egress.after.length).entries()) {
       const change = withoutIntendedPorts(
-        findPortChange(decisionsAt(egress, toIndex), decisionsAt(ingress, fromIndex)),
+        findPortChange(decisionsAt(egress, toIndex), decisionsAt(ingress, fromIndex), comparison.standIns),
         from,
         to,
         comparison,

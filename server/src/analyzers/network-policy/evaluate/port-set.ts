@@ -98,4 +98,5 @@ function append<Reason>(set: PortRange<Reason>[], next: PortRange<Reason>): void
   else set.push(next)
 }
 
-export type NeededPort = { protocol: Protocol; port: number }
+/** `name` is set if only the name of a Service's targetPort is known. `port` is then the Service's, and no rule may get it. */
+export type NeededPort = { protocol: Protocol; port: number; name?: string | undefined }
