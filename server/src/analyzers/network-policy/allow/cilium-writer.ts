@@ -70,7 +70,10 @@ export function createCiliumWriter(denyingSide: DenyingSide, context: EditContex
   }
 }
 
-export const writeCiliumPort = ({ protocol, port }: NeededPort): Json => ({ port: String(port), protocol })
+export const writeCiliumPort = ({ protocol, port, name }: NeededPort): Json => ({
+  port: name ?? String(port),
+  protocol,
+})
 
 const appendAll = (path: Path, values: readonly Json[]): Change[] =>
   values.map(value => ({ op: 'append', path, value }))

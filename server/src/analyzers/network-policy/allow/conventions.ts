@@ -90,7 +90,7 @@ export function writePortsLikeNeighbors(denyingSide: DenyingSide, context: EditC
   return denyingSide.ports.map(neededPort => {
     const name = findPortName(neededPort, denyingSide)
     const port = name && existingPorts.some(existingPort => existingPort.port === name) ? name : neededPort.port
-    return { ...(!omitsTcp && { protocol: neededPort.protocol }), port }
+    return { ...(!omitsTcp && { protocol: neededPort.protocol }), port: neededPort.name ?? port }
   })
 }
 

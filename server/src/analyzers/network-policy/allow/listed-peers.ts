@@ -10,6 +10,7 @@ import { opensPort } from '../evaluate/ports.ts'
 import { type NetworkPolicyRule, networkRuleLabel, type Peer } from '../model/model.ts'
 import { peersPath } from '../model/parts.ts'
 import { choosePeerLabels } from './conventions.ts'
+import { hasNamedPort } from './needed.ts'
 import { chooseNamespaceLabels, lacksLabels, type PodChoice, writePodSelector } from './selectors.ts'
 import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
@@ -21,6 +22,7 @@ import type { EditContext } from './writer.ts'
  */
 export function findListedPeerEdit(denyingSide: DenyingSide, context: EditContext): SideEdit | undefined {
   const { side, selectedEnd: selectedPod, peer, ports } = denyingSide
+  if (hasNamedPort(ports)) return undefined
   if (peer.type === 'address' || peer.hostNetwork || peer.isNamespaceUnknown !== selectedPod.isNamespaceUnknown)
     return undefined
   const hasPorts = (rule: NetworkPolicyRule) =>

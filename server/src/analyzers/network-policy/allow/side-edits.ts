@@ -21,6 +21,7 @@ import { needsCiliumRule } from './cilium-peers.ts'
 import { createCiliumWriter } from './cilium-writer.ts'
 import { chooseSelectedLabels } from './conventions.ts'
 import { createKubernetesWriter } from './kubernetes-writer.ts'
+import { hasNamedPort } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 import type { EditContext, PolicyWriter } from './writer.ts'
@@ -123,13 +124,16 @@ const isOnlyForDns = (rule: NetworkPolicyRule): boolean =>
  * Lists the ways to change one policy: add ports, add a peer, or add a rule. With `addsDns`, only a new rule is
  * offered, because the DNS rule is added with it.
  */
-function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns }: DenyingSide): SideEdit[] {
+function changePolicy(policy: IndexedPolicy, writer: PolicyWriter, { addsDns, ports }: DenyingSide): SideEdit[] {
   const { object, title } = policy
   const place = isCiliumPolicy(policy) ? title : `NetworkPolicy ${title}`
-  const newRule = { place, edit: { object, changes: writer.addRule(policy), addedPeers: writer.peers ?? [] } }
+  const mayWiden = !hasNamedPort(ports)
+  const addedPeers = (mayWiden && writer.peers) || []
+  const newRule = { place, edit: { object, changes: writer.addRule(policy), addedPeers } }
   if (addsDns) return [newRule]
+  const portAdditions = mayWiden ? writer.addPorts(policy) : []
   return [
-    ...writer.addPorts(policy).map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
+    ...portAdditions.map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
     ...writer.addPeer(policy).map(changes => ({ place, edit: { object, changes } })),
     newRule,
   ]

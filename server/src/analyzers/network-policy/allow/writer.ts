@@ -44,6 +44,6 @@ export const isOnlyForPeer = (
 export function isOnlyForPorts(rule: NetworkPolicyRule, ports: readonly NeededPort[]): boolean {
   const isNeeded = (written: PolicyPort) =>
     written.endPort === undefined &&
-    ports.some(({ protocol, port }) => protocolOfPort(written) === protocol && written.port === port)
+    ports.some(({ protocol, port, name }) => protocolOfPort(written) === protocol && written.port === (name ?? port))
   return rule.peers.length > 0 && rule.ports.length === ports.length && rule.ports.every(isNeeded)
 }
