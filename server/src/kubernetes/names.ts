@@ -75,3 +75,6 @@ export const CILIUM_NAMESPACE_LABEL_PREFIX = 'io.cilium.k8s.namespace.labels.'
 /** Checks whether a Service is the one through which pods reach kube-apiserver. */
 export const isApiService = (namespace: string, name: string): boolean =>
   namespace === 'default' && name === 'kubernetes'
+
+/** The labels that Helm's conventions use for the name of a release. */
+export const RELEASE_KEYS = ['app.kubernetes.io/instance', 'release']

@@ -10,8 +10,17 @@ export interface Compared extends Versions<{ objects: readonly KubernetesObject[
   changes: ObjectChanges
   /** The requests that the change is meant to allow. The access that they need is omitted from the diff. */
   except: readonly Request[]
+  /** Whether the rest of the change shows that such pods probably do not exist after it. */
+  areRemoved?: ((pods: UnseenPods) => boolean) | undefined
   /** For objects that are compared one at a time: all such objects of the diff, and all objects of the changed files. */
   listRelatedObjects?: ((version: Version) => readonly KubernetesObject[]) | undefined
+}
+
+/** Pods that no file shows, as a policy's selector describes them. */
+export interface UnseenPods {
+  namespace: string
+  labels: ReadonlyMap<string, string>
+  selectedBy: KubernetesObject | undefined
 }
 
 /** An entry of a diff before it has ranges. */

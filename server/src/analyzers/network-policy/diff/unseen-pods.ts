@@ -1,7 +1,7 @@
 /** Creates placeholders for pods that are in no file, inferred from selectors and namespaces. */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
+import { NAMESPACE_NAME_LABEL, RELEASE_KEYS } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { isTemplateOutput } from '../../../objects/object.ts'
 import { holdsAsWritten } from '../../contract/truth.ts'
@@ -45,9 +45,6 @@ export function createUnseenPods(
   allNamespaces.delete('')
   return [...podsByTitle.values(), ...Array.from(allNamespaces, namespace => ({ pod: withoutLabels(namespace) }))]
 }
-
-/** The labels that Helm's conventions use for the name of a release. */
-const RELEASE_KEYS = ['app.kubernetes.io/instance', 'release']
 
 /**
  * Whether a selector in a chart matches a pod, but omits a label of its workload's own selector. It can then match the
