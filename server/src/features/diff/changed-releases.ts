@@ -5,7 +5,7 @@ import { once } from '../../base/memoize.ts'
 import { otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import { type ChangedStatements, findChangedStatements } from '../../workspace/charts/changed-statements.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { findChangedInputKeys, inputsOfValues } from '../../workspace/targets/gap-inputs.ts'
+import { findChangedInputKeys, inputsOfReleaseValues } from '../../workspace/targets/gap-inputs.ts'
 import { type ChartRelease, listReleases } from '../../workspace/targets/resource.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import type { Comparison } from './comparison.ts'
@@ -42,7 +42,9 @@ export function listChangedReleases(
   return distinctBy(releases, ({ release }) => release).map(({ otherReleases, ...fields }) => {
     const { release, version } = fields
     const counterpart = findCounterpart(release, otherReleases)
-    const changedKeys = counterpart ? findChangedInputKeys(listValues(counterpart), listValues(release)) : []
+    const changedKeys = counterpart
+      ? findChangedInputKeys(inputsOfReleaseValues(counterpart.release), inputsOfReleaseValues(release.release))
+      : []
     const isSameChart = counterpart?.chart.name === release.chart.name
     const chart = findChartCounterpart(release.chart, version, snapshots, isSameChart ? counterpart.chart : undefined)
     const findStatements = once(() => findChangedStatements(release.chart, chart, changedKeys))
@@ -59,9 +61,3 @@ function findCounterpart(
   const alike = namesakes.length > 0 ? namesakes : candidates.filter(candidate => candidate.chart.name === chart.name)
   return alike.find(candidate => candidate.release.namespace === release.namespace) ?? alike[0]
 }
-
-const listValues = ({ release: { defaults = [], values } }: ChartRelease) =>
-  inputsOfValues([...defaults.map(file => ({ file })), ...values])
-
-/** Lists the keys that a release sets. */
-export const listOwnKeys = (release: ChartRelease): string[] => findChangedInputKeys([], listValues(release))

@@ -5,20 +5,16 @@
 
 import { mapTask, type Task } from '../../base/task.ts'
 import { failedTemplateOf, needsValues } from '../../cluster/gap.ts'
-import { type CallGraph, isControlStatement, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
-import { findReachedStatements } from '../../helm/analysis/reached-statements.ts'
-import type { Statement } from '../../helm/template/parse.ts'
-import { isChart } from '../../workspace/charts/chart-target.ts'
+import { isChart, type PlacedStatement } from '../../workspace/charts/chart-target.ts'
 import {
   listEditedPolicyLines,
   listLibraryCalls,
   listPolicyReaders,
   type PolicyLine,
 } from '../../workspace/charts/policy-lines.ts'
-import { canChangeValues } from '../../workspace/charts/template-kinds.ts'
-import type { ChartRelease } from '../../workspace/targets/resource.ts'
+import { keepReached, sortPolicyLines } from '../../workspace/charts/reached-lines.ts'
 import type { Target } from '../../workspace/targets/target.ts'
-import { type ChangedRelease, listOwnKeys } from './changed-releases.ts'
+import type { ChangedRelease } from './changed-releases.ts'
 
 /** Why a release does not show the change of a line. */
 export type Hiding = 'isOff' | 'isReplaced' | 'fails' | 'callsLibrary'
@@ -52,44 +48,17 @@ export function* findHiddenLines(releases: readonly ChangedRelease[]): Task<Hidd
   ]
 }
 
-/** A release hides a line if it does not run it, or if it replaces the changed default that the line reads. */
 function* runChangedLines({ release, version, target, findStatements }: ChangedRelease): Task<Outcome> {
   const changed = findStatements()
   if (!changed) return { shown: [], hidden: [] }
-  const { graph, defaultKeys } = changed
-  const edited = listEditedPolicyLines(changed)
-  const readers = listPolicyReaders(defaultKeys, graph)
-  const reached = yield* findReached([...edited, ...readers], release, changed.graph)
-  const ownKeys = readers.length > 0 ? listOwnKeys(release) : []
-  const isReplaced = (key: string) => ownKeys.some(ownKey => `${key}.`.startsWith(`${ownKey}.`))
-  const replaced = new Set(listPolicyReaders(defaultKeys.filter(isReplaced), graph).map(({ placed }) => placed))
-  const isRun = ({ placed }: PolicyLine) => reached.has(placed.statement)
-  // A new condition that enables nothing shows nothing. An old one may be what the change repairs.
-  const enablesNothing = ({ placed: { statement } }: PolicyLine) =>
-    version === 'after' &&
-    isControlStatement(statement) &&
-    ![...statement.body, ...statement.otherwise].some(inner => reached.has(inner))
-  const offLines = [
-    ...edited.filter(line => !isRun(line) || enablesNothing(line)),
-    ...readers.filter(line => !isRun(line)),
-  ]
-  const hidden = [
-    ...offLines.map(line => ({ ...line, target, why: 'isOff' as const })),
-    ...readers
-      .filter(({ placed }) => replaced.has(placed))
-      .map(line => ({ ...line, target, why: 'isReplaced' as const })),
-  ]
-  const hiddenStatements = new Set(hidden.map(({ placed }) => placed))
+  const { off, replaced, shown } = yield* sortPolicyLines(changed, release, version === 'after')
   return {
-    hidden,
-    shown: [...edited, ...readers].map(({ placed }) => placed).filter(each => !hiddenStatements.has(each)),
+    shown,
+    hidden: [
+      ...off.map(line => ({ ...line, target, why: 'isOff' as const })),
+      ...replaced.map(line => ({ ...line, target, why: 'isReplaced' as const })),
+    ],
   }
-}
-
-function* findReached(lines: readonly PolicyLine[], { chart, release }: ChartRelease, graph: CallGraph) {
-  if (lines.length === 0) return new Set<Statement>()
-  const templates = new Set(lines.flatMap(({ placed }) => [...graph.pathTo(placed).templates]))
-  return yield* findReachedStatements(chart, release, file => templates.has(file) || canChangeValues(file))
 }
 
 /** Lists the changed helpers and values of the templates that fail in both versions. A gap reports a change of their own text. */
@@ -123,9 +92,6 @@ function* listCallsOfMissingLibrary({
   if (!changed) return []
   const isOfDependency = (key: string) => release.chart.dependencies.includes(key.replace(/\..*/, ''))
   const keys = [...changed.defaultKeys, ...changedKeys].filter(key => !isOfDependency(key))
-  const calls = listLibraryCalls(keys, changed.graph)
-  const reached = yield* findReached(calls, release, changed.graph)
-  return calls
-    .filter(({ placed }) => reached.has(placed.statement))
-    .map(line => ({ ...line, target, why: 'callsLibrary' }))
+  const calls = yield* keepReached(listLibraryCalls(keys, changed.graph), release, changed.graph)
+  return calls.map(line => ({ ...line, target, why: 'callsLibrary' }))
 }

@@ -2,11 +2,11 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { Chart } from '../../helm/render/chart.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import type { ChartCounterpart } from '../../workspace/charts/changed-statements.ts'
 import { isInsideFolder, toFolderPrefix } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import type { ChartRelease } from '../../workspace/targets/resource.ts'
 
 /** Maps each chart folder that only one version has to that of its namesake in the other version. */
 const findMovedFolders = memoizeByObject((snapshots: Versions<Snapshot>): Versions<Map<string, string>> => {
@@ -30,10 +30,10 @@ export function findPathInOtherVersion(path: string, version: Version, snapshots
 
 /** Returns the other version of a chart. A release can move to a copy of its chart, so `otherChart` can be in any folder. */
 export function findChartCounterpart(
-  chart: Chart,
+  chart: ChartRelease['chart'],
   version: Version,
   snapshots: Versions<Snapshot>,
-  otherChart?: Chart,
+  otherChart?: ChartRelease['chart'],
 ): ChartCounterpart & { exists: boolean } {
   const { fileAt, charts } = snapshots[otherVersion(version)].project()
   const otherFolder = otherChart?.folder ?? findPathInOtherVersion(chart.folder, version, snapshots)

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import type { ValuesLayer } from '../../helm/model/types.ts'
+import type { Release, ValuesLayer } from '../../helm/model/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -31,6 +31,10 @@ export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
     return 'root' in layer ? { name: '', node: layer.root } : { name: layer.set.replace(/=.*/s, ''), text: layer.set }
   })
 }
+
+/** What a release sets itself, without the defaults of its chart. */
+export const inputsOfReleaseValues = ({ defaults = [], values }: Release): GapInput[] =>
+  inputsOfValues([...defaults.map(file => ({ file })), ...values])
 
 /** Flattens a gap into a list of cache dependencies that can be compared by identity. */
 export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unknown[] => [
