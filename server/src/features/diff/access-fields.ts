@@ -4,6 +4,7 @@
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import { maskImages } from '../../base/mask-images.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { findPodPath, groupOfApiVersion } from '../../cluster/pod-places.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
@@ -31,17 +32,22 @@ export interface AccessField extends Field {
 const ACCESS_KIND =
   /rbac|(?:Cluster|Global)Role|RoleBinding|RoleTemplate|CIDRGroup|NetworkSet|GeneratingPolicy|AuthorizationPolicy|IdentityMapping|AccessEntry|^HelmChart(?:Config)?$/i
 export const ACCESS_KEY = /rbac|rolebinding|clusterrole|roleref|serviceaccount(?:name)?$|networkpolic|impersonat/i
-const ACCESS_TEXT = /\broleRef\b|\brbac\.authorization\.k8s\.io\b|\bkind"?: *"?\w*NetworkPolicy\b|\bsystem:masters\b/
+const ACCESS_TEXT = /\broleRef\b|\brbac\.authorization\.k8s\.io\/v|\bkind"?: *"?\w*NetworkPolicy\b|\bsystem:masters\b/
 
 /** The keys of aws-auth, and the flags with which kube-apiserver skips RBAC or admits anonymous users. */
 const AUTHORIZATION_SETTING = /\bmap(?:Roles|Users|Accounts)\b|\b(?:authorization-(?:mode|config)|anonymous-auth)\b/
 
 /** An aggregationRule in another repository can select any other label of a ClusterRole. The analyzer reports "aggregate". */
 const DESCRIPTIVE_LABEL =
-  /app\.kubernetes\.io\/|toolkit\.fluxcd\.io\/|\.(?:app|heritage|release)$|chart|version|revision|commit|hash|aggregate/i
+  /app\.kubernetes\.io\/|toolkit\.fluxcd\.io\/|\.(?:app|heritage|release)$|(?:chart|version|revision|commit|hash)$|aggregate/i
 
 /** The fields by which policies and bindings identify a workload. */
-const IDENTITY_FIELD = /\.serviceAccount(?:Name)?$|\bmetadata\.labels\./
+const IDENTITY_FIELD = /\.serviceAccount(?:Name)?$|\.metadata\.labels\./
+
+const OTHER_FIELD = /^(?:apiVersion|kind|metadata|status|sops)\b|(?:\bimage|Image)(?:\.\w+)?$|\b(?:tag|digest)$/
+
+export const isCustomResource = ({ apiVersion = '' }: KubernetesObject): boolean =>
+  !isBuiltInGroup(groupOfApiVersion(apiVersion))
 
 export function listAccessFields(object: KubernetesObject): AccessField[] {
   const { kind = '' } = object
@@ -50,13 +56,14 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
   if ([...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS].includes(kind) || findKnownFields(object))
     return fields.filter(field => isActiveMetadata(field, kind)).map(field => ({ ...field, countsIf: [] }))
   const isWorkload = findPodPath(object) !== undefined
-  const isCustom = !isWorkload && !hasPassiveKind(object) && !isBuiltInGroup(groupOfApiVersion(object.apiVersion ?? ''))
+  const isCustom = !isWorkload && !hasPassiveKind(object) && isCustomResource(object)
   // A rule that validates roles names their API too.
   const onlySettingsCount = !isWorkload && hasPassiveKind(object)
   return fields.flatMap((field): AccessField | AccessField[] => {
-    if (isWorkload && isUnresolvedIdentity(field)) return { ...field, countsIf: [] }
-    if (/^(?:apiVersion|kind|metadata|status|sops)\b/.test(field.name)) return []
-    if (isCustom && ACCESS_KIND.test(kind)) return { ...field, countsIf: ['added', 'removed'] }
+    if (isWorkload && isUnresolvedIdentity(field, kind)) return { ...field, countsIf: [] }
+    if (OTHER_FIELD.test(field.name)) return []
+    if (isCustom && ACCESS_KIND.test(kind))
+      return { ...field, text: maskImages(field.text), countsIf: ['added', 'removed'] }
     if (isCustom && ACCESS_KEY.test(field.name)) return { ...field, countsIf: ['added'] }
     return listAccessTexts(field, onlySettingsCount).map(text => ({
       ...field,
@@ -67,8 +74,8 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
 }
 
 /** encrypted-changes.ts reports an encrypted one. */
-const isUnresolvedIdentity = ({ name, text, isUnresolved }: Field): boolean =>
-  isUnresolved && IDENTITY_FIELD.test(name) && !text.startsWith('ENC[')
+const isUnresolvedIdentity = ({ name, text, isUnresolved }: Field, kind: string): boolean =>
+  isUnresolved && IDENTITY_FIELD.test(kind === 'Pod' ? `.${name}` : name) && !text.startsWith('ENC[')
 
 function isActiveMetadata({ name, text }: Field, kind: string): boolean {
   if (!name.startsWith('metadata.')) return false
@@ -84,22 +91,35 @@ function listAccessTexts({ name, text }: Field, onlySettingsCount: boolean): str
     .split(/^---/m)
     .filter(part => isSetting || AUTHORIZATION_SETTING.test(part) || (!onlySettingsCount && ACCESS_TEXT.test(part)))
     .filter(part => !/audit\.k8s\.io\/|kind: CustomResourceDefinition/.test(part))
-    .map(part => part.replace(/^\s*(?:#.*|(?:- )?"?(?:image|tag|digest)"?:.*)?$\n?/gm, '').trim())
+    .map(part =>
+      maskImages(part)
+        .replace(/^[ \t]*(?:#.*)?\n/gm, '')
+        .trim(),
+    )
 }
 
 /** Lists the scalars in the order of their lists. The order of keys does not count. */
 export function listFields(object: KubernetesObject): Field[] {
   const fields: Field[] = []
-  const pending: { path: Path; value: unknown }[] = [{ path: [], value: nodeToValue(object.root) }]
+  const pending: { path: Path; keys: string[]; value: unknown }[] = [
+    { path: [], keys: [], value: nodeToValue(object.root) },
+  ]
   for (let item = pending.pop(); item; item = pending.pop()) {
-    const { path, value } = item
+    const { path, keys, value } = item
     if (typeof value === 'object' && value !== null) {
       const children = Array.isArray(value) ? [...value.entries()] : Object.entries(value).sort(byKey)
-      for (const [step, child] of children.reverse()) pending.push({ path: [...path, step], value: child })
+      // The value of an item such as { name: authorization-mode, value: RBAC } is known by that name.
+      const nameOf = (key: string) => (key === 'value' && 'name' in value ? String(value.name) : key)
+      for (const [step, child] of children.reverse())
+        pending.push({
+          path: [...path, step],
+          keys: typeof step === 'string' ? [...keys, nameOf(step)] : keys,
+          value: child,
+        })
       continue
     }
     const isUnresolved = hasPlaceholder(String(value))
-    const name = path.filter(step => typeof step === 'string').join('.')
+    const name = keys.join('.')
     fields.push({ path, name, isUnresolved, text: isUnresolved ? readWrittenText(object, path) : String(value) })
   }
   return fields

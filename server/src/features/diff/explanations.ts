@@ -1,6 +1,7 @@
 /** Finds what else in a change explains an entry. Its danger is then not certain, and passes the check. */
 
 import type { DiffEntry } from '../../api/diff.ts'
+import { folderOfPath } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import type { Cause, ObjectChanges, Versions } from '../../objects/changes.ts'
 import { type KubernetesObject, readWrittenText } from '../../objects/object.ts'
@@ -33,7 +34,8 @@ type Explanation = (draft: Draft, entry: DiffEntry, context: Context) => string[
 const EXPLANATIONS: readonly Explanation[] = [explainByGap, explainByLastApplication, explainByUnknownNamespace]
 
 export function* createExplainer(fields: Omit<Context, 'allTargets'>): Task<{
-  isIllusion(draft: Draft): boolean
+  /** The object only seems added or removed, because of a download or of how folders are grouped. */
+  isUnreal(draft: Draft): boolean
   explain<Entry extends DiffEntry>(entry: Entry, draft: Draft): Entry
 }> {
   const { snapshots, gaps, changes } = fields
@@ -43,7 +45,7 @@ export function* createExplainer(fields: Omit<Context, 'allTargets'>): Task<{
   }
   const context = { ...fields, allTargets }
   return {
-    isIllusion: ({ causes: [cause] }) =>
+    isUnreal: ({ causes: [cause] }) =>
       isOfHalfDownloadedChart(cause, gaps, changes, snapshots[cause.version]) || staysInPlace(cause, context),
     explain(entry, draft) {
       const conditions = EXPLANATIONS.flatMap(explanation => explanation(draft, entry, context))
@@ -86,15 +88,17 @@ function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, 
   return isHandedOver ? ['whether anyone applies these files without the deleted application'] : []
 }
 
-/** Nothing connects the namespace of a template outside any chart with one that a workload in another folder spells out. */
+/** Nothing connects the namespace of a template outside any chart with one that a workload in another top-level folder spells out. */
 function explainByUnknownNamespace(
   { causes: [{ version, object }], owner }: Draft,
   { danger }: DiffEntry,
-  { changes }: Context,
+  { changes, snapshots }: Context,
 ) {
   if (!danger || !owner || version === 'after' || changes.counterpart(version, object)) return []
   const isUnknown = (each: KubernetesObject) => hasPlaceholder(readObjectName(each).namespace)
   const isTemplateCode = !object.rendered && readWrittenText(object, ['metadata', 'namespace']).includes('{{')
-  const isElsewhere = resolvePath(object.uri, '..') !== resolvePath(owner.uri, '..')
+  const findTopFolder = ({ uri }: KubernetesObject) =>
+    folderOfPath(snapshots.after.nameOf(resolvePath(uri))).split('/')[0]
+  const isElsewhere = findTopFolder(object) !== findTopFolder(owner) && findTopFolder(owner) !== ''
   return isTemplateCode && isElsewhere && !isUnknown(owner) ? ['the namespace of the removed template'] : []
 }

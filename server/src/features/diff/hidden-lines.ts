@@ -67,8 +67,8 @@ function listLinesOfFailedTemplates({ comparison, target, changedKeys, findState
   const failed = listFailedTemplates(comparison.after).filter(text => failedBefore.includes(text))
   const changed = failed.length > 0 ? findStatements() : undefined
   if (!changed) return []
-  const { graph, defaultKeys } = changed
-  return [...listEditedPolicyLines(changed), ...listPolicyReaders([...defaultKeys, ...changedKeys], graph)]
+  const { graph, listDefaultKeys } = changed
+  return [...listEditedPolicyLines(changed), ...listPolicyReaders([...listDefaultKeys(), ...changedKeys], graph)]
     .filter(({ placed }) => [...graph.pathTo(placed).templates].some(file => failed.includes(file.text())))
     .map(line => ({ ...line, target, why: 'fails' }))
 }
@@ -91,7 +91,7 @@ function* listCallsOfMissingLibrary({
   const changed = lacksLibrary && release.chart.missingSources.length > 0 ? findStatements() : undefined
   if (!changed) return []
   const isOfDependency = (key: string) => release.chart.dependencies.includes(key.replace(/\..*/, ''))
-  const keys = [...changed.defaultKeys, ...changedKeys].filter(key => !isOfDependency(key))
+  const keys = [...changed.listDefaultKeys(), ...changedKeys].filter(key => !isOfDependency(key))
   const calls = yield* keepReached(listLibraryCalls(keys, changed.graph), release, changed.graph)
   return calls.map(line => ({ ...line, target, why: 'callsLibrary' }))
 }

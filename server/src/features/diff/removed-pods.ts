@@ -1,21 +1,21 @@
 /** Recognizes pods that no file shows, and that probably do not exist after the change. Only their labels are known. */
 
 import type { Compared, UnseenPods } from '../../analyzers/contract/diff.ts'
-import { isManifestFileName } from '../../base/file-names.ts'
+import { folderOfPath, isManifestFileName } from '../../base/file-names.ts'
 import { once } from '../../base/memoize.ts'
 import { destinationOf, type Gap, remoteSourceOf } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { groupOfApiVersion, isWorkload } from '../../cluster/pod-places.ts'
 import { RELEASE_KEYS } from '../../kubernetes/names.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
-import { mapVersions, type ObjectChanges, type Versions } from '../../objects/changes.ts'
+import { mapVersions, type ObjectChanges, type Version, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { wholeFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import { listChangedManifests } from './changed-files.ts'
+import { isCustomResource } from './access-fields.ts'
 import type { Comparison } from './comparison.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
@@ -32,26 +32,47 @@ interface Context {
   changes: ObjectChanges
 }
 
-/**
- * Pods leave with the remote chart or custom resource whose name is one of their label values, as in
- * app.kubernetes.io/name=sonarr. If anything else with that name stays in the namespace, they may belong to it.
- */
+/** If anything that stays in the namespace is named like one of their label values, the pods may belong to it. */
 export function createRemovedPodsTest(context: Context): NonNullable<Compared['areRemoved']> {
-  const { snapshots, comparison, objects } = context
-  const listOwners = once(() =>
-    mapVersions(version => [
-      ...comparison[version].flatMap(({ gaps }) => gaps).flatMap(listRemoteCharts),
-      ...[...objects[version], ...listChangedManifests(snapshots)[version]].filter(isOperated).map(readObjectName),
-    ]),
+  const listCharts = once(() =>
+    mapVersions(version => context.comparison[version].flatMap(({ gaps }) => gaps).flatMap(listRemoteCharts)),
   )
+  const listResources = once(() => mapVersions(version => listCustomResources(version, context)))
+  const remaining = once(() => [
+    ...listCharts().after,
+    ...context.objects.after.filter(object => isWorkload(object) || object.kind === 'Service').map(readObjectName),
+  ])
   return pods => {
-    const isRemoved = (name: string) => {
-      const isOwner = (owner: Owner) => owner.name === name && ['', pods.namespace].includes(owner.namespace)
-      const { before, after } = listOwners()
-      return before.some(isOwner) && !after.some(isOwner) && !listRemainingOwners(name, context).some(isOwner)
-    }
-    return [...pods.labels.values()].some(isRemoved) || isLeftover(pods, context)
+    const values = new Set(pods.labels.values())
+    const isOwner = ({ namespace, name }: Owner) => values.has(name) && ['', pods.namespace].includes(namespace)
+    const { before, after } = listCharts()
+    const isGone = (chart: Owner) => !remaining().some(owner => isOwner(owner) && owner.name === chart.name)
+    if (before.filter(isOwner).some(isGone)) return true
+    if (!pods.selectedBy || context.changes.counterpart('before', pods.selectedBy)) return false
+    if (isLeftover(pods, context)) return true
+    const resources = mapVersions(version => listResources()[version].filter(object => isOwner(readObjectName(object))))
+    if (resources.after.length > 0 || [...after, ...remaining()].some(isOwner)) return false
+    return resources.before.some(object => createsPods(object, pods, listResources().after))
   }
+}
+
+/**
+ * A monitor or a route is often named after pods too. An operator's pods have its domain or its kind in a label. A resource that
+ * moves to another namespace takes its pods along.
+ */
+function createsPods(
+  object: KubernetesObject,
+  { labels }: UnseenPods,
+  newResources: readonly KubernetesObject[],
+): boolean {
+  const { kind = '', apiVersion = '' } = object
+  const domain = groupOfApiVersion(apiVersion).split('.').slice(-2).join('.')
+  const isOfOperator = ([key, value]: [string, string]) =>
+    key.includes(`${domain}/`) || key.toLowerCase().includes(kind.toLowerCase()) || value === kind.toLowerCase()
+  const hasMoved = newResources.some(
+    each => each.kind === kind && readObjectName(each).name === readObjectName(object).name && each.uri === object.uri,
+  )
+  return [...labels].some(isOfOperator) || hasMoved
 }
 
 /** Lists a remote chart under its own name, and under that of the HelmRelease or Application that installs it. */
@@ -64,35 +85,33 @@ function listRemoteCharts(gap: Gap): Owner[] {
   return [readObjectName(gap.object).name, chartName].flatMap(name => (name ? { namespace, name } : []))
 }
 
-/** Whether an operator may create pods for an object. */
-const isOperated = (object: KubernetesObject): boolean =>
-  !isBuiltInGroup(groupOfApiVersion(object.apiVersion ?? '')) &&
-  !NETWORK_POLICY_KINDS.includes(object.kind ?? '') &&
-  !deployerKindOf(object)
-
-/** A build skips the files that only have custom resources, so those of its targets are read here. */
-function listRemainingOwners(name: string, { snapshots, comparison, objects }: Context): Owner[] {
-  const { fileAt } = snapshots.after.project()
-  const paths = comparison.after.flatMap(({ files }) => [...files])
-  const plainFiles = [...snapshots.after.files.values()].filter(({ path }) => snapshots.after.project().isPlain(path))
-  const skipped = [...paths.flatMap(path => fileAt(path) ?? []), ...plainFiles]
-    .filter(file => isManifestFileName(file.path) && file.text().includes(name) && file.objects().length === 0)
-    .flatMap(file => wholeFile(file).objects())
-  return [
-    ...objects.after.filter(object => isWorkload(object) || object.kind === 'Service'),
-    ...skipped.filter(isOperated),
-  ].map(readObjectName)
+/** Lists the objects for which an operator may create pods. A build skips the files that only have such objects. */
+function listCustomResources(version: Version, { snapshots, comparison, objects }: Context): KubernetesObject[] {
+  const { files, charts } = snapshots[version].project()
+  const folders = new Set(comparison[version].flatMap(target => Array.from(target.files, folderOfPath)))
+  const skipped = files
+    .filter(({ path }) => folders.has(folderOfPath(path)) && isManifestFileName(path) && !charts.isOfChart(path))
+    .flatMap(file =>
+      file.objects().length === 0 && file.text().includes('apiVersion') ? wholeFile(file).objects() : [],
+    )
+  return [...objects[version], ...skipped].filter(
+    object => isCustomResource(object) && !NETWORK_POLICY_KINDS.includes(object.kind ?? '') && !deployerKindOf(object),
+  )
 }
 
 /**
- * Whether a chart deletes a policy for pods of its own release that it does not have. It has no gap that could hold them, and
+ * Whether a chart deletes a policy for pods of its own release that it does not have. It has no gap or custom resource that could make them, and
  * none of its files has their other labels any longer.
  */
-function isLeftover({ labels, selectedBy }: UnseenPods, { snapshots, comparison, changes }: Context): boolean {
-  const installed = selectedBy && !changes.counterpart('before', selectedBy) && installedChartOf(selectedBy)
+function isLeftover({ labels, selectedBy }: UnseenPods, { snapshots, comparison }: Context): boolean {
+  const installed = selectedBy && installedChartOf(selectedBy)
   if (!installed || !RELEASE_KEYS.some(key => labels.get(key) === installed.release.name)) return false
   if ([...comparison.before, ...comparison.after].some(({ gaps }) => gaps.length > 0)) return false
   const chart = snapshots.after.project().charts.at(findPathInOtherVersion(installed.chart.folder, 'before', snapshots))
+  const groups = chart?.files.flatMap(file =>
+    Array.from(file.text().matchAll(/^apiVersion: *["']?([\w.-]+)\//gm), ([, group = '']) => group),
+  )
+  if (groups?.some(group => !isBuiltInGroup(group))) return false
   const isUnknown = (value: string) => !chart?.files.some(file => file.text().includes(value))
   return [...labels].some(([key, value]) => !RELEASE_KEYS.includes(key) && isUnknown(value))
 }

@@ -10,7 +10,7 @@ import { isFileUnchanged } from './changed-files.ts'
 import { findPathInOtherVersion } from './moved-charts.ts'
 
 /** Lists the paths of a target that a version lacks. */
-export function listMissingPaths({ helm, kustomize, values = [] }: TargetDefinition, { project }: Snapshot): string[] {
+function listMissingPaths({ helm, kustomize, values = [] }: TargetDefinition, { project }: Snapshot): string[] {
   const { charts, has, kustomizationAt, entryFiles } = project()
   const canBeBuilt = (folder: string) =>
     kustomizationAt(folder) || entryFiles().some(path => isInsideFolder(path, folder))

@@ -34,7 +34,11 @@ export function listUnreadFields(
   const built = comparisons
     .filter(({ after }) => !after.some(isTestData))
     .map(comparison =>
-      mapVersions(version => comparison[version].flatMap(({ resources }) => resources.map(({ object }) => object))),
+      mapVersions(version =>
+        comparison[version].flatMap(({ resources, generated = [] }) =>
+          [...resources, ...generated].map(({ object }) => object),
+        ),
+      ),
     )
   const written = settings.target === undefined ? [listChangedManifests(snapshots)] : []
   const { locationOf } = createLocator(() => '', settings)

@@ -1,5 +1,6 @@
-/** Finds the changed lines of a chart that belong to a role, binding, network policy or CSIDriver. */
+/** Finds the changed lines of a chart that belong to a role, binding, network policy or CSIDriver, or name a workload's account. */
 
+import { isChartNotes } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { CallGraph, PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import { isControlStatement } from '../../helm/analysis/call-graph.ts'
@@ -7,7 +8,7 @@ import type { ChartFile } from '../../helm/model/types.ts'
 import { INSTALLER_ANNOTATION } from '../../objects/installer-annotations.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { ChangedStatements } from './changed-statements.ts'
-import { findDocumentAround, findSpanWithBranches } from './statement-relevance.ts'
+import { findDocumentAround, findSpanWithBranches, listContents, POLICY_KIND } from './statement-relevance.ts'
 import { findTemplateKinds, listWrittenKinds } from './template-kinds.ts'
 import { findValueReaders, onlyOpensMap } from './value-readers.ts'
 import { isNeverReadKey, listFieldsAt } from './workload-fields.ts'
@@ -30,7 +31,8 @@ export function listEditedPolicyLines({ graph, editedLines, fileReaders }: Chang
 
 /** Lists the statements of policies that may read one of these values. */
 export function listPolicyReaders(keys: readonly string[], graph: CallGraph): PolicyLine[] {
-  const keepInPolicies = (readers: readonly PlacedStatement[]) => readers.filter(each => isInPolicyField(each, graph))
+  const keepInPolicies = (readers: readonly PlacedStatement[]) =>
+    readers.filter(each => isInPolicyField(each, graph) || printsObjects(each))
   // Most changed values have no such reader, and one search for all keys shows that.
   if (keepInPolicies(findValueReaders(keys, graph)).length === 0) return []
   return keys.flatMap(key =>
@@ -39,6 +41,10 @@ export function listPolicyReaders(keys: readonly string[], graph: CallGraph): Po
       .map(placed => ({ placed })),
   )
 }
+
+/** Whether a template only prints objects from values, such as extraObjects. They can be of any kind. */
+const printsObjects = ({ file, definition }: PlacedStatement): boolean =>
+  definition === undefined && !isChartNotes(file.path) && !/^kind:|\b(?:include|template) "/m.test(file.text())
 
 /**
  * Lists the calls of undefined helpers that can print into a policy, if a changed value is probably meant for their library:
@@ -63,18 +69,22 @@ const HELPER_CALL = /\b(?:include|template) +"([^"]+)"/g
 
 const listCallSites = (placed: PlacedStatement, graph: CallGraph) => [...graph.pathTo(placed).callSites]
 
-/** A helper that other objects use too, such as that for a chart's name, does not count unless it has a policy's kind. */
+/** A helper that workloads use too, such as that for a chart's name, does not count unless it has a policy's kind. */
 function isInPolicyField(placed: PlacedStatement, graph: CallGraph, line?: Span): boolean {
   if (placed.definition === undefined || isInPolicyDocument(placed, line)) return printsAccess(placed, line)
   const callSites = listCallSites(placed, graph)
   const decidesAccess = (site: PlacedStatement) => printsAccess(site) || hasActiveMetadata(placed, line)
-  return callSites.every(site => isInPolicyDocument(site)) && callSites.some(decidesAccess)
+  return (
+    !listContents(placed, graph).has('workload') &&
+    callSites.some(site => isInPolicyDocument(site) && decidesAccess(site))
+  )
 }
 
 const DESCRIPTIVE_FIELDS = ['apiVersion', 'annotations', 'labels']
 
 function printsAccess(placed: PlacedStatement, line?: Span): boolean {
-  if (!isInPolicyDocument(placed, line)) return false
+  if (!isInPolicyDocument(placed, line))
+    return listFieldsAt(placed.file, line ?? placed.statement).join() === 'serviceAccountName'
   const span = line ?? findSpanWithBranches(placed.statement)
   const fields = listFieldsAt(placed.file, span)
   return (
@@ -90,15 +100,16 @@ function hasActiveMetadata({ file, statement }: PlacedStatement, { start, end }:
   return /aggregate/i.test(text) || INSTALLER_ANNOTATION.test(text)
 }
 
-function isInPolicyDocument({ file, statement, definition }: PlacedStatement, line?: Span): boolean {
+export function isInPolicyDocument({ file, statement, definition }: PlacedStatement, line?: Span): boolean {
   if (!mayHavePolicy(file)) return false
   const span = line ?? (isControlStatement(statement) ? findSpanWithBranches(statement) : statement)
   const text = definition === undefined ? findDocumentAround(file, span) : findDefinitionAround(file, span)
-  return (findTemplateKinds(text) ?? listWrittenKinds(text)).some(kind => /Role|NetworkPolicy|CSIDriver/.test(kind))
+  const listedKinds = /^items:/m.test(text) ? (text.match(/^[ -]+kind:.*/gm) ?? []) : []
+  return [...(findTemplateKinds(text) ?? listWrittenKinds(text)), ...listedKinds].some(kind => POLICY_KIND.test(kind))
 }
 
-const mayHavePolicy = memoizeByObject((file: ChartFile) =>
-  /^kind:.*(?:Role|NetworkPolicy|CSIDriver|\{\{)/m.test(file.text()),
+const mayHavePolicy = memoizeByObject(
+  (file: ChartFile) => POLICY_KIND.test(file.text()) || /^kind:.*\{\{/m.test(file.text()),
 )
 
 function findDefinitionAround(file: ChartFile, { start }: Span): string {

@@ -2,7 +2,13 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { type CallGraph, listOperands, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import {
+  type CallGraph,
+  isControlStatement,
+  listOperands,
+  type PlacedStatement,
+} from '../../helm/analysis/call-graph.ts'
+import type { Operand } from '../../helm/template/parse.ts'
 
 /**
  * Finds the statements that may read one of these values, given as dotted paths. For "rbac.create", these use
@@ -10,8 +16,20 @@ import { type CallGraph, listOperands, type PlacedStatement } from '../../helm/a
  */
 export function findValueReaders(keys: readonly string[], graph: CallGraph): PlacedStatement[] {
   if (keys.length === 0) return []
-  // Also try each key without its first segment, because a subchart's values are nested under its name.
-  const changedKeys = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
+  // A subchart's values are nested under its name.
+  const subchartKeys = keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')])
+  return [
+    ...findReadersAmong(graph.ownStatements, keys, graph),
+    ...findReadersAmong(listSubchartStatements(graph), subchartKeys, graph),
+  ]
+}
+
+const listSubchartStatements = memoizeByObject(({ statements, ownStatements }: CallGraph) =>
+  statements.slice(ownStatements.length),
+)
+
+function findReadersAmong(statements: readonly PlacedStatement[], keys: readonly string[], graph: CallGraph) {
+  const changedKeys = new Set(keys)
   const suffixesByPrefix = groupBy(
     [...changedKeys].flatMap(key =>
       listKeyPrefixes(key.split('.')).map(prefix => ({ prefix, rest: key.slice(prefix.length + 1) })),
@@ -21,11 +39,15 @@ export function findValueReaders(keys: readonly string[], graph: CallGraph): Pla
   const isChanged = (path: readonly string[]) =>
     suffixesByPrefix.has(path.join('.')) || listKeyPrefixes(path).some(prefix => changedKeys.has(prefix))
 
-  const directReaders = graph.statements.filter(placed => listValuesPaths(placed).some(isChanged))
+  const directReaders = statements.filter(placed => listValuesPaths(placed).some(isChanged))
   const relativeReaders = [...groupBy(directReaders, ({ file }) => file)].flatMap(([file, readers]) => {
     const paths = new Set(readers.flatMap(listValuesPaths).map(path => path.join('.')))
     const suffixes = [...paths].flatMap(path => suffixesByPrefix.get(path) ?? [])
-    const relativePaths = new Set(suffixes.flatMap(({ rest }) => listKeyPrefixes(rest.split('.'))))
+    // In a loop over a map, the first step is the key of an item.
+    const skipped = readers.some(({ statement }) => statement.type === 'range') ? [0, 1] : [0]
+    const relativePaths = new Set(
+      suffixes.flatMap(({ rest }) => skipped.flatMap(count => listKeyPrefixes(rest.split('.').slice(count)))),
+    )
     return graph
       .statementsIn(file)
       .filter(placed =>
@@ -53,24 +75,31 @@ const listValuesPaths = memoizeByObject((placed: PlacedStatement): string[][] =>
 )
 
 /**
- * Whether a reader only opens a map above the value, as `range .Values.apps` does for "apps.web.image.tag", and its file
- * neither names a further step of the key nor prints a whole map.
+ * Whether a reader only opens a map above the value, as `range .Values.apps` does for "apps.web.image.tag". Other statements then
+ * read the value, unless the map is printed whole.
  */
 export function onlyOpensMap(reader: PlacedStatement, key: string, graph: CallGraph): boolean {
   const { statement, file } = reader
-  if (statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0))
-    return false
+  const slots = 'pipeline' in statement ? (statement.pipeline?.slots ?? []) : []
+  if (!isControlStatement(statement) && slots.length === 0) return false
   const path = listValuesPaths(reader).find(steps => key.startsWith(`${steps.join('.')}.`))
-  if (!path) return false
-  const rest = key.split('.').slice(path.length)
-  if (statement.type === 'range' && rest.length === 1) return false
-  const words = new Set(
-    graph.statementsIn(file).flatMap(placed => [...listFieldChains(placed).flat(), ...listStrings(placed)]),
-  )
-  return !rest.some(step => words.has(step)) && !PRINTS_WHOLE_MAP.test(file.text())
+  if (!path || (statement.type === 'range' && key.split('.').length === path.length + 1)) return false
+  const printsMap = (placed: PlacedStatement) => {
+    const operands = listOperands(placed.statement)
+    const isMap = (operand: Operand) =>
+      operand.type === 'dot'
+        ? findSourceOfDot(placed) === reader
+        : operand.type === 'variable' && operand.slot === slots.at(-1)
+    return (
+      operands.some(operand => operand.type === 'function' && /^to[A-Z]/.test(operand.name)) &&
+      operands.some(operand => operand.fields.length === 0 && isMap(operand))
+    )
+  }
+  return !graph.statementsIn(file).some(printsMap)
 }
 
-const PRINTS_WHOLE_MAP = /\bto\w+ +(?:\.|\$\w+)[ )|}]|[ {(](?:\.|\$\w+) *\| *to[A-Z]/
+const findSourceOfDot = ({ parent }: PlacedStatement): PlacedStatement | undefined =>
+  parent && (parent.control.statement.type === 'if' ? findSourceOfDot(parent.control) : parent.control)
 
 /** Turns ["a", "b"] into ["a", "a.b"]. */
 const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
