@@ -1,0 +1,73 @@
+/** What an installer says about a chart. Each reader returns these types, and no command knows which reader that was. */
+
+import type { RemoteChart } from '../api/download.ts'
+import type { ChartFile, Origin, ValuesLayer } from '../helm/model/types.ts'
+
+/** The files that a reader can see. It executes nothing, and reads no variable of Whichrule's own environment. */
+export interface InstallerFiles {
+  /** All files outside of the templates of charts. */
+  files: readonly ChartFile[]
+  fileAt(path: string): ChartFile | undefined
+  /** The folders with a Chart.yaml. */
+  chartFolders: ReadonlySet<string>
+  /** The root of the repository, as a prefix of the paths. It is "" if that is the current folder. */
+  root: string
+  /** Resolves a relative path against a folder. */
+  join(folder: string, path: string): string
+}
+
+/** Releases that are installed in one cluster: those of a helmfile's environment, or of a job or script. */
+export interface Installation {
+  /** Its file, and what tells it from others in that file: "deploy.sh", "helmfile.yaml@prod". It must survive edits of the file. */
+  name: string
+  /** Installations with the same `alternatives` are for different clusters, as the environments of one helmfile are. */
+  alternatives?: string | undefined
+  /** For example "helm", "helmfile" or "Skaffold". */
+  tool: string
+  /** The file that starts it. */
+  file: ChartFile
+  /** The paths of the further files that decide it, such as the bases of a helmfile and its templates for values. */
+  inputs: readonly string[]
+  releases: readonly InstalledRelease[]
+  /** The parts that can install anything, and that could not be evaluated. */
+  unread: readonly Unknown[]
+  /** True if its own job or script creates its cluster, with kind, k3d or minikube. */
+  createsCluster?: boolean | undefined
+}
+
+export interface InstalledRelease {
+  /** The command, or the item of a list of releases. */
+  origin: Origin
+  chart: ChartReference
+  /** Undefined if the files do not decide it. */
+  name: string | undefined
+  /** Undefined if the files do not decide it. */
+  namespace: string | undefined
+  /** In ascending precedence. A single unknown value is `PLACEHOLDER`. */
+  values: readonly ValuesLayer[]
+  /** The sources that can set any value, and the patches that can change any object. */
+  unknown: readonly Unknown[]
+  /** The values file that an edit goes into. It is plain YAML, and preferably only this installation uses it. */
+  editableFile?: string | undefined
+  /** True if the installer switches it off. */
+  isDisabled?: boolean | undefined
+  skipCrds?: boolean | undefined
+}
+
+export type ChartReference =
+  | { type: 'local'; folder: string }
+  /** `source` is set if the files say where it is published. */
+  | { type: 'remote'; name: string; version: string; source: RemoteChart | undefined }
+  /** A path with a variable, such as charts/$APP. `folders` are the charts that it can mean. */
+  | { type: 'unknown'; folders: readonly string[] }
+
+export interface Unknown {
+  /** Follows the word "from": "$VALUES_FILE", "the hook prepare". It is printed, so it has no values. */
+  title: string
+  /** A diff compares this text, and never prints it. */
+  text: string
+  /** Set if only these keys and those below them can be affected: "networkPolicy.enabled". */
+  keys?: readonly string[] | undefined
+}
+
+export type InstallerReader = (files: InstallerFiles) => Installation[]
