@@ -42,6 +42,14 @@ export function listPolicyReaders(keys: readonly string[], graph: CallGraph): Po
   )
 }
 
+/** Like `listPolicyReaders`, but a helper that workloads use too also counts, such as that for the name of an account. */
+export const listAccessReaders = (keys: readonly string[], graph: CallGraph): PlacedStatement[] =>
+  keys.flatMap(key =>
+    findValueReaders([key], graph)
+      .filter(reader => printsObjects(reader) || isInPolicyField(reader, graph) || canPrintIntoPolicy(reader, graph))
+      .filter(reader => !onlyOpensMap(reader, key, graph)),
+  )
+
 /** Whether a template only prints objects from values, such as extraObjects. They can be of any kind. */
 const printsObjects = ({ file, definition }: PlacedStatement): boolean =>
   definition === undefined && !isChartNotes(file.path) && !/^kind:|\b(?:include|template) "/m.test(file.text())
@@ -61,11 +69,14 @@ export function listLibraryCalls(keys: readonly string[], graph: CallGraph): Pol
       ([, name]) => !definitions.has(name),
     )
   return graph.statements
-    .filter(placed => callsLibrary(placed) && listCallSites(placed, graph).some(site => printsAccess(site)))
+    .filter(placed => callsLibrary(placed) && canPrintIntoPolicy(placed, graph))
     .map(placed => ({ placed }))
 }
 
 const HELPER_CALL = /\b(?:include|template) +"([^"]+)"/g
+
+const canPrintIntoPolicy = (placed: PlacedStatement, graph: CallGraph): boolean =>
+  listCallSites(placed, graph).some(site => isInPolicyDocument(site) && printsAccess(site))
 
 const listCallSites = (placed: PlacedStatement, graph: CallGraph) => [...graph.pathTo(placed).callSites]
 
