@@ -24,6 +24,7 @@ export async function showTargetPicker(pickerContext: TargetPickerContext): Prom
 const HEADINGS: Record<TargetOffer['source'], string> = {
   configuration: '.whichrule.yaml',
   'entry point': l10n.t('entry points of Flux and Argo CD'),
+  installation: l10n.t('installations of scripts, workflows and helmfile'),
   kustomization: l10n.t('kustomizations'),
   chart: l10n.t('charts'),
   cluster: l10n.t('clusters'),

@@ -21,6 +21,7 @@ interface Context {
   gaps: readonly ChangedGap[]
   /** Also those outside the comparison. */
   allTargets: Versions<readonly Target[]>
+  oldInstallers: ReadonlySet<string>
 }
 
 interface Draft {
@@ -31,9 +32,14 @@ interface Draft {
 /** Returns the conditions under which an entry is true. Each follows "depends on". */
 type Explanation = (draft: Draft, entry: DiffEntry, context: Context) => string[]
 
-const EXPLANATIONS: readonly Explanation[] = [explainByGap, explainByLastApplication, explainByUnknownNamespace]
+const EXPLANATIONS: readonly Explanation[] = [
+  explainByGap,
+  explainByLastApplication,
+  explainByNewInstaller,
+  explainByUnknownNamespace,
+]
 
-export function* createExplainer(fields: Omit<Context, 'allTargets'>): Task<{
+export function* createExplainer(fields: Omit<Context, 'allTargets' | 'oldInstallers'>): Task<{
   /** The object only seems added or removed, because of a download or of how folders are grouped. */
   isUnreal(draft: Draft): boolean
   explain<Entry extends DiffEntry>(entry: Entry, draft: Draft): Entry
@@ -43,7 +49,11 @@ export function* createExplainer(fields: Omit<Context, 'allTargets'>): Task<{
     before: (yield* snapshots.before.targets()).built,
     after: (yield* snapshots.after.targets()).built,
   }
-  const context = { ...fields, allTargets }
+  const oldCharts = (yield* snapshots.before.targets()).charts
+  const oldInstallers = new Set(
+    [...allTargets.before, ...oldCharts].flatMap(({ installation }) => installation?.alternatives ?? []),
+  )
+  const context = { ...fields, allTargets, oldInstallers }
   return {
     isUnreal: ({ causes: [cause] }) =>
       isOfHalfDownloadedChart(cause, gaps, changes, snapshots[cause.version]) || staysInPlace(cause, context),
@@ -86,6 +96,15 @@ function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, 
   const hasApplication = snapshots.after.project().entryFiles().length > 0
   const isHandedOver = !hasApplication && causes[0].version === 'after' && causes.every(wasApplied)
   return isHandedOver ? ['whether anyone applies these files without the deleted application'] : []
+}
+
+/** A new script or job often only writes down how an unchanged chart was installed before. */
+function explainByNewInstaller({ causes }: Draft, entry: DiffEntry, { snapshots, comparison, oldInstallers }: Context) {
+  const { installation } = comparison.after.find(({ path }) => snapshots.after.nameOf(path) === entry.target) ?? {}
+  if (!installation || oldInstallers.has(installation.alternatives)) return []
+  const isOld = ({ version, object }: Cause) =>
+    version === 'after' && isFileUnchanged(resolvePath(object.uri), snapshots)
+  return causes.every(isOld) ? ['whether the chart was installed in this way before'] : []
 }
 
 /** Nothing connects the namespace of a template outside any chart with one that a workload in another top-level folder spells out. */

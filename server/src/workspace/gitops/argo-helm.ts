@@ -47,14 +47,13 @@ export function readRelease(source: StructReader, folder: string, application: A
   ]
   const fileParameters = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
   return {
-    object,
-    valuesPath: [...source.path, 'helm', inlineValues ? key : 'valuesObject'],
+    inlineValues: { object, path: [...source.path, 'helm', inlineValues ? key : 'valuesObject'] },
     title: `Application ${name}`,
     name: helm.text('releaseName') || name,
     namespace: helm.text('namespace') || readDestinationNamespace(application) || 'default',
     values,
     skipCrds: helm.bool('skipCrds'),
-    unknown: [...unknownFiles.map(({ writtenPath }) => writtenPath), ...fileParameters],
+    unknown: [...unknownFiles.map(({ writtenPath }) => writtenPath), ...fileParameters].map(title => ({ title })),
     unknownInputs: inputsOfValues(candidates.map(file => ({ file }))),
     inputs: [...inputs, ...overrides, ...candidates],
   }
@@ -125,7 +124,7 @@ export function inputsOfSource(source: StructReader, application: ArgoApplicatio
     versionInput(source.text('targetRevision')),
     ...['repoURL', 'chart', 'path'].map(key => ({ name: key, text: source.text(key) })),
     ...fieldInputs(application.object, path, ['kustomize', 'directory', 'plugin']),
-    { name: 'release', text: [name, namespace, ...unknown].join() },
+    { name: 'release', text: [name, namespace, ...unknown.map(({ title }) => title)].join() },
     ...unknownInputs,
     ...inputsOfValues(values),
     ...(source.given('plugin')

@@ -29,3 +29,12 @@ export function findTestFolder(path: string, { repository, namedPaths = [] }: Te
 /** chart-testing looks for test values in ci/. */
 export const isTestValuesFile = (path: string, settings: TestDataSettings): boolean =>
   /(?:^|\/)ci\/[^/]*$/.test(path) || findTestFolder(path, settings) !== undefined
+
+const TEST_OR_EXAMPLE =
+  /(?:^|[/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata)(?:$|[/._@-])|(?:^|\/)test\//i
+
+/** Whether the path of an installer, with the name of its job, says that it only installs for a test or an example. */
+export function isInstallerOfTest(name: string, { repository = '', namedPaths = [] }: TestDataSettings): boolean {
+  const folders = [repository, ...namedPaths].filter(folder => isInsideFolder(name, folder))
+  return folders.every(folder => TEST_OR_EXAMPLE.test(name.slice(toFolderPrefix(folder).length))) && folders.length > 0
+}

@@ -46,6 +46,7 @@ export function mergeTargets({ built: builtWithPlain, charts }: Targets, discove
     ...discovered,
     built: [...built, ...included],
     charts: [...new Set([...discovered.charts.flatMap(chart => replace(chart, charts)), ...charts])],
+    publishedCharts: discovered.publishedCharts.filter(chart => !findReader(chart, configured)),
     configured,
     onlyConfigured: included,
     grouped: onceTask(group),

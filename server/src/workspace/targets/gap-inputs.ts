@@ -9,8 +9,10 @@ import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import type { Path } from '../../yaml/path.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { hasSameValue } from '../../yaml/same-content.ts'
 import type { Entry, Node } from '../../yaml/tree.ts'
+import { listNodes } from '../../yaml/walk.ts'
 
 /**
  * The only input whose old and new text a diff prints. For other inputs it prints only the keys, because values can be
@@ -25,10 +27,14 @@ export const valuesTextInput = (yaml: string): GapInput => ({ name: '', yaml })
 export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly string[]): GapInput[] =>
   keys.map(name => ({ name, node: nodeAt(object.root, [...path, name]) }))
 
+/** One argument of --set can have several assignments: a=1,b=2. */
+const NEXT_ASSIGNMENT = /(?<!\\),(?=[\w.\\[\]/-]+=)/
+
 export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
-  return layers.map(layer => {
+  return layers.flatMap((layer): GapInput | GapInput[] => {
     if ('file' in layer) return valuesTextInput(layer.file.text())
-    return 'root' in layer ? { name: '', node: layer.root } : { name: layer.set.replace(/=.*/s, ''), text: layer.set }
+    if ('root' in layer) return { name: '', node: layer.root }
+    return layer.set.split(NEXT_ASSIGNMENT).map(text => ({ name: text.replace(/[=[].*/s, ''), text }))
   })
 }
 
@@ -51,6 +57,15 @@ export function findChangedInputKeys(before: readonly GapInput[], after: readonl
   return [...new Set([...current.keys(), ...old.keys()])]
     .filter(key => !isSameValues(old.get(key), current.get(key)))
     .sort()
+}
+
+/** The keys whose last value is a placeholder, or a list with one. */
+export function listUnknownKeys(inputs: readonly GapInput[]): string[] {
+  const isUnknown = (value: Node | string) =>
+    typeof value === 'string'
+      ? hasPlaceholder(value)
+      : listNodes(value).some(node => node.type === 'scalar' && hasPlaceholder(node.text))
+  return [...collectValuesByPath(inputs)].flatMap(([key, values]) => (isUnknown(values.at(-1) ?? '') ? key : []))
 }
 
 /** The keys that are true in `before`, and not in `after`. */

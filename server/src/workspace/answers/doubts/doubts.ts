@@ -5,14 +5,14 @@ import type { QueryContext } from '../context.ts'
 import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { findBrokenValuesFiles } from './broken-values.ts'
 import { findCiliumModes } from './cilium-modes.ts'
-import { findUnreadInstallers } from './installers.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
 import { findRejectedBuilds } from './rejected-builds.ts'
+import { findUnexpandedSets } from './unexpanded-sets.ts'
 
 type FindDoubts = <T>(context: QueryContext<T>, row: Row<T>) => Task<Condition[]>
 
 /** A selected target is evaluated without the others, and with the values that the user has passed. */
-const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findBrokenValuesFiles, findUnreadInstallers, findOutsideGaps]
+const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findBrokenValuesFiles, findUnexpandedSets, findOutsideGaps]
 
 export const withDoubtsOfRows = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
   mapTask(rows, function* (row) {

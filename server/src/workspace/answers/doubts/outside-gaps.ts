@@ -13,7 +13,7 @@ import { listEndNamespaces } from '../ends.ts'
 import { findGapConditions } from '../gaps.ts'
 import type { Condition, Row } from '../rows.ts'
 import { isSamplePath } from '../telling-names.ts'
-import { canSetInstall, isUnexpandedSet } from './installers.ts'
+import { canSetInstall, isUnexpandedSet } from './unexpanded-sets.ts'
 
 /** Evaluates the gaps of a row again, as if it had those of other targets too. */
 export function* findOutsideGaps<T>(context: QueryContext<T>, row: Row<T>): Task<Condition[]> {

@@ -1,0 +1,61 @@
+/** Finds the policies that depend on values which an installer leaves unknown. An unknown image tag decides none. */
+
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { buildCallGraph, type CallGraph, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
+import type { Chart } from '../../helm/render/chart.ts'
+import type { Unknown } from '../../installers/installation.ts'
+import { inputsOfValues, listUnknownKeys } from '../targets/gap-inputs.ts'
+import { listAccessReaders } from './policy-lines.ts'
+import { findFileKinds, listWrittenKinds } from './template-kinds.ts'
+import type { UnknownValues } from './unknown-values.ts'
+
+const KIND_FAMILIES = [ROLES_AND_BINDINGS, NETWORK_POLICY_KINDS, ['CSIDriver']]
+
+/** `place` is the line that installs the chart. A placeholder that is only printed needs no gap, because its object shows it. */
+export function findDecidingValues(
+  chart: Chart,
+  { values, unknown }: { values: readonly ValuesLayer[]; unknown: readonly Unknown[] },
+  place: string,
+): UnknownValues[] {
+  const placeholderKeys = listUnknownKeys(inputsOfValues(values))
+  if (placeholderKeys.length + unknown.length === 0) return []
+  const graph = buildCallGraph(chart.loaded)
+  const ofSources = unknown.map(({ title, keys }) => ({
+    title: `${title} in ${place}`,
+    kinds: keys ? listKinds(listAccessReaders(keys, graph), graph) : listKindsThatReadValues(graph),
+  }))
+  const ofPlaceholders = placeholderKeys.map(key => ({
+    title: `the unknown ${key} in ${place}`,
+    kinds: listKinds(listAccessReaders([key], graph).filter(isMoreThanPrinted), graph),
+  }))
+  return [...ofSources, ...ofPlaceholders].filter(({ kinds }) => kinds.length > 0)
+}
+
+/** A placeholder is a string. A condition takes it for true, and it cannot stand for a list or a map. */
+const isMoreThanPrinted = ({ file, statement }: PlacedStatement): boolean =>
+  statement.type !== 'action' ||
+  statement.pipeline.slots.length > 0 ||
+  /\b(?:to[A-Z]\w*|ternary|eq|ne|include|tpl)\b/.test(file.text().slice(statement.start, statement.end))
+
+const listKinds = (readers: readonly PlacedStatement[], graph: CallGraph): string[] =>
+  listFamilies(readers.flatMap(reader => [...graph.pathTo(reader).templates]))
+
+const listKindsThatReadValues = (graph: CallGraph): string[] =>
+  listFamilies(
+    [...new Set(graph.statements.map(({ file }) => file))]
+      .filter(file => file.text().includes('Values'))
+      .filter(file => findFileKinds(file) || /^kind:/m.test(file.text())),
+  )
+
+/** A role and its binding only work together. A template of unknown kinds can print any. */
+function listFamilies(templates: readonly ChartFile[]): string[] {
+  const canPrint = (file: ChartFile, family: readonly string[]) => {
+    const kinds = findFileKinds(file) ?? listWrittenKinds(file.text())
+    return kinds.length === 0
+      ? findFileKinds(file) === undefined
+      : kinds.some(kind => kind === '' || family.includes(kind))
+  }
+  return KIND_FAMILIES.filter(family => templates.some(file => canPrint(file, family))).flat()
+}

@@ -1,0 +1,57 @@
+/** Marks the objects of a release that unknown values can change, however the chart is installed. */
+
+import { type Gap, type GapInput, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { type Build, withUnknownChange } from '../targets/resource.ts'
+
+/** A source of values that could not be read. */
+export interface UnknownValues {
+  /** "Secret shop/values" */
+  title: string
+  /** The kinds that it can change, add or remove. Default: all. */
+  kinds?: readonly string[] | undefined
+  /** Its entry of `assumeEmpty`. A missing file has none. */
+  name?: string | undefined
+}
+
+export interface UnknownValuesOfRelease {
+  /** "HelmRelease shop/db" */
+  title: string
+  namespace: string
+  unknown: readonly UnknownValues[]
+  /** What a diff compares to see whether these values changed. */
+  inputs: readonly GapInput[]
+}
+
+export function withUnknownValues<T extends Build>(build: T, release: UnknownValuesOfRelease): T {
+  const { unknown } = release
+  if (unknown.length === 0) return build
+  const findSource = (kind = '') => unknown.find(({ kinds }) => kinds?.includes(kind) ?? true)
+  return {
+    ...build,
+    resources: build.resources.map(resource => {
+      const source = findSource(resource.object.kind)
+      return source ? withUnknownChange(resource, source.title) : resource
+    }),
+    gaps: [
+      ...unknown.map(source => toValuesGap(source, findSource(source.kinds?.[0]) ?? source, release)),
+      ...build.gaps,
+    ],
+  }
+}
+
+const toValuesGap = (
+  { title, kinds, name }: UnknownValues,
+  first: UnknownValues,
+  release: UnknownValuesOfRelease,
+): Gap => ({
+  id: `values ${release.title} ${title}`,
+  reason: `the values of ${release.title} from ${title.replaceAll(PLACEHOLDER, '…')}`,
+  cause: { type: 'values', title: first.title },
+  name,
+  scope:
+    kinds?.length === 0
+      ? { ...IN_TARGET, kinds }
+      : { ...scopeOfDestination(release.namespace), ...(kinds && { kinds }) },
+  inputs: release.inputs,
+})
