@@ -1,12 +1,13 @@
 /** Finds the policies that depend on values which an installer leaves unknown. An unknown image tag decides none. */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import type { GapInput } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { buildCallGraph, type CallGraph, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
-import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
-import type { Unknown } from '../../installers/installation.ts'
-import { inputsOfValues, listUnknownKeys } from '../targets/gap-inputs.ts'
+import type { InstalledRelease, Unknown } from '../../installers/installation.ts'
+import { findChangedInputKeys, inputsOfValues, listUnknownKeys } from '../targets/gap-inputs.ts'
 import { listAccessReaders } from './policy-lines.ts'
 import { findFileKinds, listWrittenKinds } from './template-kinds.ts'
 import type { UnknownValues } from './unknown-values.ts'
@@ -16,7 +17,7 @@ const KIND_FAMILIES = [ROLES_AND_BINDINGS, NETWORK_POLICY_KINDS, ['CSIDriver']]
 /** `place` is the line that installs the chart. A placeholder that is only printed needs no gap, because its object shows it. */
 export function findDecidingValues(
   chart: Chart,
-  { values, unknown }: { values: readonly ValuesLayer[]; unknown: readonly Unknown[] },
+  { values, unknown }: Pick<InstalledRelease, 'values' | 'unknown'>,
   place: string,
 ): UnknownValues[] {
   const placeholderKeys = listUnknownKeys(inputsOfValues(values))
@@ -30,8 +31,24 @@ export function findDecidingValues(
     title: `the unknown ${key} in ${place}`,
     kinds: listKinds(listAccessReaders([key], graph).filter(isMoreThanPrinted), graph),
   }))
-  return [...ofSources, ...ofPlaceholders].filter(({ kinds }) => kinds.length > 0)
+  // A source that changes no policy still excuses a template that fails without it.
+  return [...ofSources, ...ofPlaceholders.filter(({ kinds }) => kinds.length > 0)]
 }
+
+/** Next to an unknown value, a diff must watch the known values that policies read, because these may be off without it. */
+export function inputsOfDecidingValues(
+  chart: Chart,
+  { values, unknown }: Pick<InstalledRelease, 'values' | 'unknown'>,
+): GapInput[] {
+  const graph = buildCallGraph(chart.loaded)
+  const inputs = inputsOfValues(values)
+  const topKeys = new Set(findChangedInputKeys([], inputs).map(key => key.replace(/\..*/, '')))
+  const only = [...topKeys].filter(key => listAccessReaders([key], graph).length > 0)
+  return [...inputsOfUnknown(unknown), ...inputs.map(input => ({ ...input, only }))]
+}
+
+export const inputsOfUnknown = (unknown: readonly Unknown[]): GapInput[] =>
+  unknown.map(({ title, text }) => ({ name: title, text }))
 
 /** A placeholder is a string. A condition takes it for true, and it cannot stand for a list or a map. */
 const isMoreThanPrinted = ({ file, statement }: PlacedStatement): boolean =>

@@ -20,7 +20,7 @@ export interface UnknownValuesOfRelease {
   namespace: string
   unknown: readonly UnknownValues[]
   /** What a diff compares to see whether these values changed. */
-  inputs: readonly GapInput[]
+  unknownInputs: readonly GapInput[]
 }
 
 export function withUnknownValues<T extends Build>(build: T, release: UnknownValuesOfRelease): T {
@@ -53,5 +53,5 @@ const toValuesGap = (
     kinds?.length === 0
       ? { ...IN_TARGET, kinds }
       : { ...scopeOfDestination(release.namespace), ...(kinds && { kinds }) },
-  inputs: release.inputs,
+  inputs: release.unknownInputs,
 })

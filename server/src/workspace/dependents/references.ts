@@ -1,8 +1,14 @@
 /** Finds by text, without building anything, which files and folders the builds of a repository refer to. */
 
-import { fileNameOfPath, folderOfPath, isChartFile, isKustomization } from '../../base/file-names.ts'
+import {
+  fileNameOfPath,
+  folderOfPath,
+  isChartFile,
+  isKustomization,
+  isManifestFileName,
+} from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { mayHaveEntryPoint } from '../files/deployers.ts'
+import { mayHaveEntryPoint, mayInstallCharts } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
 import { listBuildReferences } from '../project/generator-inputs.ts'
@@ -40,6 +46,7 @@ export const isYamlPath = (path: string): boolean => /\.ya?ml$/i.test(path)
 
 /** Lists what a kustomization, a chart's dependencies or an application in this file can read. */
 export function listReferences(file: SourceFile, index: RepositoryIndex): Reference[] {
+  if (mayInstallCharts(file)) return listInstallerPaths(file, index)
   if (!isYamlPath(file.path) && !isKustomization(file.path)) return []
   const paths = [
     ...readKustomizationFile(file)
@@ -100,6 +107,24 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
         .map(path => ({ path, isRecursive: isPattern || !index.kustomizations.has(path) })),
     ]
   })
+}
+
+/** A path in a script or a helmfile can be built from variables, so the name of a chart's folder or of a file is enough. */
+function listInstallerPaths(file: SourceFile, { charts, filesByName, folders }: RepositoryIndex): Reference[] {
+  const words = new Set(file.text().match(/[\w.-]+/g))
+  const namedCharts = [...charts].filter(
+    folder => words.has(fileNameOfPath(folder)) || folder === folderOfPath(file.path),
+  )
+  const namedFiles = [...words].filter(isManifestFileName).flatMap(word => filesByName.get(word) ?? [])
+  const paths = [...namedCharts, ...namedFiles.map(({ path }) => path).filter(path => path !== file.path)]
+  // The environments of a helmfile pick files by their names.
+  const namedFolders = (folders.get(folderOfPath(file.path)) ?? []).filter(
+    path => folders.has(path) && words.has(fileNameOfPath(path)),
+  )
+  return [
+    ...paths.map(path => ({ path, isRecursive: false })),
+    ...(file.path.includes('helmfile') ? namedFolders : []).map(path => ({ path, isRecursive: true })),
+  ]
 }
 
 const listTopKeys = (text: string): string[] => text.match(/^\w[\w-]*(?=:)/gm) ?? []

@@ -76,3 +76,10 @@ export function hasUnknownGitOpsKind(object: KubernetesObject): boolean {
   if (HARMLESS_GROUP.test(apiVersion) || HARMLESS_KINDS.includes(kind)) return false
   return !deployerKindOf(object) && !isFluxSource(object) && !isResourceSet(object)
 }
+
+const COMMAND_FILE = /(?:\.(?:sh|bash|mk)|[Mm]akefile|gitlab-ci\.ya?ml|\.github\/workflows\/[^/]*)$/
+
+/** Whether a file is a helmfile, or a script or job that may have `helm install` or `helm upgrade`. */
+export const mayInstallCharts = (file: { path: string; text(): string }): boolean =>
+  /helmfile[^/]*\.(?:ya?ml|gotmpl)$|helmfile\.d\//.test(file.path) ||
+  (COMMAND_FILE.test(file.path) && /helm.*\b(?:install|upgrade)\b/i.test(file.text()))

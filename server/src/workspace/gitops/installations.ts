@@ -13,7 +13,7 @@ import {
   describeInstalledRelease,
   type InstallableChart,
 } from '../charts/chart-target.ts'
-import { findDecidingValues } from '../charts/deciding-values.ts'
+import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
 import { joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.ts'
@@ -147,7 +147,10 @@ function describe({ release, key }: Resolved, chart: Chart, { project, installat
   return {
     title: `release ${key}`,
     description: `as ${fileName}:${line} installs it`,
-    findUnknown: () => findDecidingValues(chart, release, fileName),
+    findUnknown() {
+      const unknown = findDecidingValues(chart, release, fileName)
+      return { unknown, unknownInputs: unknown.length > 0 ? inputsOfDecidingValues(chart, release) : [] }
+    },
     installer: { editableFile },
     files,
     inputs: [
@@ -160,8 +163,6 @@ function describe({ release, key }: Resolved, chart: Chart, { project, installat
     ],
   }
 }
-
-const inputsOfUnknown = (unknown: readonly Unknown[]) => unknown.map(({ title, text }) => ({ name: title, text }))
 
 const identify = ({ name, alternatives = name }: Installation) => ({ name, alternatives })
 
@@ -180,8 +181,7 @@ function toOpenChart(resolved: Resolved, chart: Chart, context: Context): Instal
       ...fields,
       installation: identify(installation),
       values: release.values,
-      unknown: findUnknown(),
-      inputs: [...inputsOfUnknown(release.unknown), ...inputsOfValues(release.values)],
+      ...findUnknown(),
     }
     return createOpenChart(chart, definition, open, project)
   })
@@ -226,8 +226,7 @@ function* buildRelease(resolved: Resolved, context: Context): Task<Applied> {
     title,
     installer,
     inputs,
-    unknown: reuse('unknown', inputs, findUnknown),
-    unknownInputs: inputsOfUnknown(release.unknown),
+    ...reuse('unknown', inputs, findUnknown),
     assumed: [describeInstalledRelease(chart, description, { name, namespace })],
   }
   const applied = yield* installChart(chart, settings, { ...context, reuse })

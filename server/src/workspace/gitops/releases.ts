@@ -59,7 +59,7 @@ export function installChart(
         title,
         namespace: release.namespace,
         unknown: [...unknown, ...printed.map(source => ({ ...source, kinds: [] }))],
-        inputs: [...unknownInputs, ...inputsOfValues(release.values)],
+        unknownInputs: installer ? unknownInputs : [...unknownInputs, ...inputsOfValues(release.values)],
       })
       const object = inlineValues?.object
       return {

@@ -9,7 +9,7 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { canDifferFromText } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import { hasSameContent } from '../../yaml/same-content.ts'
-import { mayHaveDeployer } from '../files/deployers.ts'
+import { mayHaveDeployer, mayInstallCharts } from '../files/deployers.ts'
 import { listDocumentObjects, type SourceFile } from '../files/source-file.ts'
 import type { Project } from '../project/project.ts'
 import { serializeDefinitions } from '../targets/conflicts.ts'
@@ -41,6 +41,9 @@ export function updateRevisions(oldRevisions: Revisions, change: FileChange, pro
   const latest = oldRevisions.latest + 1
   const { before: oldFile, after: newFile } = change
   if (!oldFile || !newFile) return { latest, structure: {} }
+  // A script is no YAML, and the template code of a helmfile is not in the YAML tree.
+  const isInstaller = [oldFile, newFile].some(mayInstallCharts) || newFile.path.endsWith('.gotmpl')
+  if (isInstaller) return { latest, structure: {} }
   if (isGoFile(newFile.path)) return { ...oldRevisions, latest }
   // Every edit in a chart counts, because template code is not in the YAML tree and a chart can print any of its files.
   if (project().charts.isOfChart(newFile.path))

@@ -7,7 +7,7 @@ import { relativePath } from '../../files/paths.ts'
 import { ANYWHERE, listPolicyKinds } from '../../target-selection/contents.ts'
 import { joinTargets } from '../../target-selection/joined-targets.ts'
 import { findBuildErrors } from '../../target-selection/relevance.ts'
-import { isEnabled, isEntryPoint, isTestData, type Target } from '../../targets/target.ts'
+import { areAlternatives, isEnabled, isEntryPoint, isTestData, type Target } from '../../targets/target.ts'
 import { type QueryContext, toSelectionQuery } from '../context.ts'
 import { listEndNamespaces } from '../ends.ts'
 import { findGapConditions } from '../gaps.ts'
@@ -45,6 +45,7 @@ export function* listOtherTargets<T>({ snapshot, selection }: QueryContext<T>, {
       isEnabled(target) &&
       !isTestData(target) &&
       !used.has(target.path) &&
+      !cluster.targets.some(member => areAlternatives(member, target)) &&
       !(isEntryPoint(target) && cluster.targets.some(isEntryPoint)) &&
       cluster.targets.some(({ path }) => !isSamplePath(`${relativePath(path, target.path)}/`)),
   )

@@ -18,7 +18,7 @@ import {
 import { inOtherNamespace } from '../../target-selection/releases.ts'
 import { mentionsNetworkPolicy } from '../../target-selection/rendered-charts.ts'
 import { identifyInCluster } from '../../targets/conflicts.ts'
-import { isEntryPoint, type Target } from '../../targets/target.ts'
+import { areAlternatives, isEntryPoint, type Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
 import { listEndNamespaces } from '../ends.ts'
 import type { Row } from '../rows.ts'
@@ -70,8 +70,9 @@ export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Tas
 function* renderOtherCharts<T>({ snapshot, selection, query, options }: QueryContext<T>): Task<ChartTarget[]> {
   const used = selection.clusters.flatMap(({ targets }) => targets.map(({ path }) => path))
   const others = (yield* snapshot.targets()).charts.filter(
-    ({ path, chart, definition }) =>
+    ({ path, chart, definition, installation }) =>
       !used.includes(path) &&
+      !selection.clusters.every(({ targets }) => targets.some(target => areAlternatives(target, { installation }))) &&
       definition.namespace === undefined &&
       used.some(usedPath => !isSamplePath(`${relativePath(usedPath, path)}/`)) &&
       mentionsNetworkPolicy(chart),
