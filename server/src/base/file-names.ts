@@ -67,13 +67,33 @@ const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
 /** The files of `isManifestFileName`, and some more that end in ".j2", for an editor's search. */
 export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.env,.sourceignore,Kustomization}`
 
+const SCRIPT = /\.(?:sh|bash|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile)$/
+
+/** A shell script, a Makefile or a Tiltfile. It has no YAML documents. */
+export const isScriptFileName = (path: string): boolean => SCRIPT.test(path)
+
+/** helmfile renders any file with this extension. */
+const isGoTemplate = (path: string): boolean => path.endsWith('.gotmpl')
+
+/** A file that can say how a chart is installed, and is not named like a manifest. It is only read as context. */
+export const isInstallerFileName = (path: string): boolean =>
+  isScriptFileName(path) || (isGoTemplate(path) && !isManifestFileName(path))
+
+/** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
+export const INSTALLER_FILES_GLOB = '**/{*.sh,*.bash,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,*.gotmpl}'
+
+const mayRunHelm = prefilter((text: string) => /helm/i.test(text))
+
+/** Whether installers need the text of a script or a Go template. A template with values does not have to mention Helm. */
+export const mayMatterToInstallers = (path: string, text: string): boolean =>
+  isGoTemplate(path) || (isScriptFileName(path) && mayRunHelm(text))
+
 /** Tools that can define objects, and whose files are not read. */
-export type OtherTool = 'Terraform' | 'Jsonnet' | 'helmfile'
+export type OtherTool = 'Terraform' | 'Jsonnet'
 
 const OTHER_TOOLS: readonly (readonly [name: OtherTool, file: RegExp])[] = [
   ['Terraform', /\.tf$/],
   ['Jsonnet', /\.jsonnet$/],
-  ['helmfile', /(?:^|[/\\])helmfile(?:\.d[/\\].*)?\.ya?ml(?:\.gotmpl)?$/],
 ]
 
 export const findOtherToolByFileName = (name: string): OtherTool | undefined =>

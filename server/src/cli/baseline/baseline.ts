@@ -5,7 +5,7 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
-import { chartFoldersAround } from '../../base/file-names.ts'
+import { chartFoldersAround, isInstallerFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
@@ -17,9 +17,10 @@ import { parseFileDescriptor } from '../arguments/arguments.ts'
 import { CommandError } from '../arguments/command.ts'
 import { findInputFiles, isFoundGoFile } from '../input/find-files.ts'
 import type { FileGroup } from '../input/group.ts'
+import { isInstallerInput, readInstallerFiles } from '../input/installer-files.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
 import { pathsOrDefault, type TargetValues } from '../input/target.ts'
-import { readInputFiles } from '../input/text-file.ts'
+import { readInputFiles, type TextFile } from '../input/text-file.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import { isLfsPointerTo } from './lfs.ts'
 import { withLineEndsOf } from './line-ends.ts'
@@ -72,7 +73,9 @@ export function openBaseline(option: string, input: string | undefined, terminal
     try {
       return adaptToCheckout(tree.read(path, limit), path, terminal.tree)
     } catch (error) {
-      if (!(error instanceof TooLargeError))
+      // The current version silently skips a script that cannot be read, so the baseline does too.
+      const isSkipped = isInstallerFileName(path) && tree.isShared?.(path)
+      if (!(error instanceof TooLargeError) && !isSkipped)
         recordFailure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
       throw error
     }
@@ -141,14 +144,18 @@ function folderTree(baselineFolder: string, input: string, failure: Failure): Ea
   }
 }
 
-export async function readBaselineFiles(option: string, terminal: Terminal) {
+export async function readBaselineFiles(
+  option: string,
+  terminal: Terminal,
+): Promise<Pick<TextFile, 'uri' | 'text' | 'isNamed'>[]> {
   if (option === '-') throw new CommandError('--baseline needs a file, a folder or git:REV, not standard input.')
-  return (
-    await readInputFiles(
-      findInputFiles([option], terminal).filter(file => !isFoundGoFile(file)),
-      terminal,
-    )
-  ).read
+  const files = findInputFiles([option], terminal).filter(file => !isFoundGoFile(file))
+  const { read } = await readInputFiles(
+    files.filter(file => !isInstallerInput(file)),
+    terminal,
+  )
+  const installerFiles = readInstallerFiles(files.filter(isInstallerInput), terminal)
+  return [...read, ...installerFiles.map(({ uri, text }) => ({ uri, text: text(), isNamed: uri === option }))]
 }
 
 /** Reads the baseline for `check`. That command pairs objects by name, and prefers the namesake in the same file. */

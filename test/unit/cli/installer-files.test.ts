@@ -1,0 +1,99 @@
+/** Scripts, Makefiles and Go templates reach the engine with their text, and are never checked. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { test } from 'vitest'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
+import { readBaselineTexts } from '../../../server/src/cli/baseline/baseline.ts'
+import { diffAgainstBaseline, openTreeBaseline, readBothVersions } from '../../../server/src/cli/baseline/versions.ts'
+import { type FileGroup, openGroupsAsCluster } from '../../../server/src/cli/input/group.ts'
+import { readFilesToCheck } from '../../../server/src/cli/input/load-input.ts'
+import type { Terminal } from '../../../server/src/cli/terminal/terminal.ts'
+import { DISK } from '../../../server/src/node/files/tree.ts'
+import { folderWith, runWith } from '../../support/cli/in-process.ts'
+import { ENVIRONMENT } from '../../support/cli/shell.ts'
+
+const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: { name: web }\n'
+const INSTALL = 'helm install web charts/web\n'
+const BROKEN_ROLE = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nrules: [{ verbs: 1 }]\n'
+
+const terminalIn = (cwd: string): Terminal => ({
+  cwd,
+  tree: DISK,
+  color: false,
+  out: async () => {},
+  err: line => assert.fail(line),
+  fail: line => assert.fail(line),
+  hasFailed: () => false,
+  isClosed: () => false,
+  progress() {},
+  stdin: Readable.from([]),
+})
+
+const textsOf = (groups: readonly FileGroup[]) =>
+  Object.fromEntries(Array.from(openGroupsAsCluster(groups, {}).snapshot.files, ([uri, file]) => [uri, file.text()]))
+
+const readTexts = async (cwd: string, paths = ['.']) => textsOf((await readFilesToCheck(paths, terminalIn(cwd))).groups)
+
+test('the snapshot has the text of each installer file', async () => {
+  const names = ['a.sh', 'ci/a.bash', 'Makefile', 'GNUmakefile', 'b/makefile', 'a.mk', 'Tiltfile']
+  const files = {
+    ...Object.fromEntries(names.map(name => [name, '$(HELM) install web charts/web\n'])),
+    '.github/workflows/deploy.yml': `jobs: { a: { steps: [{ run: ${INSTALL} }] } }`,
+    '.gitlab-ci.yml': `a: { script: [${INSTALL}] }`,
+    'helmfile.yaml.gotmpl': 'releases: []\n',
+    'prod.gotmpl': 'a: {{ .Values.a }}\n',
+    'prod.yaml.gotmpl': 'a: {{ .Values.a }}\n',
+  }
+  assert.deepEqual(await readTexts(folderWith(files)), files)
+})
+
+test('a script is left out silently if it is unrelated, large, ignored or outside', async () => {
+  const root = folderWith({
+    'outside.sh': INSTALL,
+    'repo/account.yaml': ACCOUNT,
+    'repo/.whichrule.yaml': 'ignore: [old]\n',
+    'repo/old/deploy.sh': INSTALL,
+    'repo/build.sh': 'make\n',
+    'repo/large.sh': INSTALL + '#'.repeat(INPUT_LIMITS.smallFileBytes),
+  })
+  symlinkSync('../outside.sh', join(root, 'repo/link.sh'))
+  assert.deepEqual(Object.keys(await readTexts(join(root, 'repo'))), ['.whichrule.yaml', 'account.yaml'])
+})
+
+test('a script above the only configuration adds no group', async () => {
+  const cwd = folderWith({ 'deploy.sh': INSTALL, 'a/.whichrule.yaml': '', 'a/account.yaml': ACCOUNT })
+  const { groups } = await readFilesToCheck(['.'], terminalIn(cwd))
+  assert.equal(groups.length, 1)
+  assert.equal(textsOf(groups)['deploy.sh'], INSTALL)
+})
+
+test.each(['check', 'check account.yaml deploy.sh', 'targets'])(
+  '"%s" neither checks nor counts a script',
+  async line => {
+    const script = `helm version\ncat <<EOF\n---\n${BROKEN_ROLE}---\nEOF\n`
+    const expected = await runWith({ 'account.yaml': ACCOUNT }, line.replace(' deploy.sh', ''))
+    assert.deepEqual(await runWith({ 'account.yaml': ACCOUNT, 'deploy.sh': script }, line), expected)
+  },
+)
+
+test.each([
+  ['edited', 'helm install shop charts/web\n'],
+  ['no longer runs Helm', 'true\n'],
+])('the baseline has the earlier text of a script: %s', async (_, text) => {
+  const cwd = folderWith({ 'account.yaml': ACCOUNT, 'deploy.sh': INSTALL })
+  const folder = folderWith({ 'account.yaml': ACCOUNT, 'deploy.sh': INSTALL })
+  execFileSync('sh', ['-c', 'git init -q && git add -A && git commit -qm first'], { cwd, env: ENVIRONMENT })
+  writeFileSync(join(cwd, 'deploy.sh'), text)
+  const terminal = terminalIn(cwd)
+  for (const baseline of ['git:HEAD', folder]) {
+    const comparison = { baseline, words: [], values: {}, given: {} }
+    const { before } = await readBothVersions(comparison, openTreeBaseline(comparison, terminal), terminal)
+    assert.equal(textsOf(before.groups)['deploy.sh'], INSTALL)
+    assert.equal((await diffAgainstBaseline(comparison, terminal)).hasSameFiles, false)
+    const texts = await readBaselineTexts(baseline, [], {}, terminal)
+    assert.equal(texts.find(({ uri }) => uri === 'deploy.sh')?.text, INSTALL)
+  }
+})
