@@ -73,10 +73,11 @@ test.each([
   ['a log', 'repo/app.log', 0],
   ['a manifest', ROLE_FILE, 1],
   ['a Go file', 'repo/main.go', 1],
+  ['a script', 'repo/deploy.sh', 1],
   ['any file of a chart', 'repo/shop/notes.txt', 1],
   ['a folder', 'repo/shop', 1],
 ])('a change of %s (%s) causes %i comparisons', async (_, path, count) => {
-  const otherFiles = { 'repo/app.log': '', 'repo/main.go': '', 'repo/shop/notes.txt': '' }
+  const otherFiles = { 'repo/app.log': '', 'repo/main.go': '', 'repo/deploy.sh': '', 'repo/shop/notes.txt': '' }
   const { editor } = await startWith({ ...chart('repo/shop', 'ada'), ...otherFiles })
   await vi.waitUntil(() => editor.readScreen().answer, 30_000)
   await editor.ask('whichrule/currentTarget')

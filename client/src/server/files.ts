@@ -2,9 +2,11 @@ import {
   folderOfPath,
   GO_FILES_GLOB,
   GO_VENDOR_INDEX_GLOB,
+  INSTALLER_FILES_GLOB,
   isGoFile,
   isGoVendorIndex,
   isInGoVendorFolder,
+  isInstallerFileName,
   isManifestFileName,
   isSkippedFolder,
   MANIFESTS_GLOB,
@@ -18,7 +20,7 @@ import { findChartFolders, isArchive, maxBytesForFile } from '../../../server/sr
  * URI.
  */
 export interface Files {
-  /** Files that may be manifests, and then Go files and the other files of charts. If there are too many, the server tells the user. */
+  /** Files that may be manifests, and then Go files, scripts and the other files of charts. If there are too many, the server tells the user. */
   list(): Promise<string[]>
   /** null: there is no such file. Rejects if it is too large, which the server logs. */
   read(uri: string): Promise<{ text: string } | { base64: string } | null>
@@ -47,7 +49,7 @@ export const createWorkspaceFiles = (access: FileAccess, timeoutMs = 3000): File
     const uris =
       searchResults.length > 0
         ? searchResults
-        : await walk(access, access.folders(), uri => isManifestFileName(uri) || isGoFile(uri))
+        : await walk(access, access.folders(), uri => isManifestFileName(uri) || isUncounted(uri))
     const { chartUris, chartFileOf } = findChartFolders(uris)
     const chartFolders = [...chartUris].filter(uri => chartFileOf(uri) === uri).map(folderOfPath)
     // A chart's templates can read files of any type, so all of its files are listed.
@@ -65,13 +67,24 @@ export const createWorkspaceFiles = (access: FileAccess, timeoutMs = 3000): File
   },
 })
 
-/** Searches for manifests and Go files separately, so that Go files do not count toward the manifest limit. */
+/** Go files and scripts do not count toward the manifest limit, because the server keeps few of them. */
+const isUncounted = (uri: string): boolean => isGoFile(uri) || isInstallerFileName(uri)
+
+/** Searches separately for the manifests, and for the files that do not count toward their limit. */
 async function search(access: FileAccess, timeoutMs: number): Promise<string[]> {
-  const searches = [searchManifests(access), access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**')]
-  const [manifests = [], goFiles = []] = await Promise.all(
+  const searches = [
+    searchManifests(access),
+    access.find(GO_FILES_GLOB, '**/{node_modules,vendor}/**'),
+    access.find(INSTALLER_FILES_GLOB, SKIPPED_FOLDERS_GLOB),
+  ]
+  const [manifests = [], goFiles = [], installerFiles = []] = await Promise.all(
     searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(timeoutMs)])),
   )
-  return manifests.length > 0 ? [...manifests, ...goFiles] : []
+  const indexUris = manifests.filter(isGoVendorIndex)
+  const ownInstallerFiles = installerFiles.filter(
+    uri => isInstallerFileName(uri) && !isInGoVendorFolder(uri, indexUris),
+  )
+  return manifests.length > 0 ? [...manifests, ...goFiles, ...ownInstallerFiles] : []
 }
 
 /** Lists the manifests, and then the modules.txt of each Go vendor folder. A glob cannot exclude a folder by its content. */
@@ -89,20 +102,20 @@ const nothingAfter = (milliseconds: number): Promise<string[]> =>
 /** Reads folder by folder, because file systems of extensions usually have no search. */
 async function walk(access: FileAccess, folders: string[], isWanted: (uri: string) => boolean): Promise<string[]> {
   const uris: string[] = []
-  const goUris: string[] = []
+  const uncountedUris: string[] = []
   for (const folder of folders) {
     const entries = await access.entries(folder).catch(() => [])
     // In a Go vendor folder, only the index is listed, unless the folder is a workspace root.
     const vendorIndex = entries.find(({ uri, isFolder }) => !isFolder && isGoVendorIndex(uri))
     if (vendorIndex && !access.folders().includes(folder)) {
-      goUris.push(vendorIndex.uri)
+      uncountedUris.push(vendorIndex.uri)
       continue
     }
     for (const { name, uri, isFolder } of entries) {
-      if (!isFolder && isWanted(uri)) (isGoFile(uri) ? goUris : uris).push(uri)
+      if (!isFolder && isWanted(uri)) (isUncounted(uri) ? uncountedUris : uris).push(uri)
       if (isFolder && !isSkippedFolder(name)) folders.push(uri)
     }
     if (uris.length > INPUT_LIMITS.workspaceFiles) break
   }
-  return [...uris, ...goUris]
+  return [...uris, ...uncountedUris]
 }

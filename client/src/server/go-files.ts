@@ -8,29 +8,11 @@ import {
   languages,
   type Range,
   type TextDocument,
-  workspace,
 } from 'vscode'
 import type { MarkerFix } from '../../../server/src/lsp/protocol.ts'
 import { applyAndShowFix, hasDocumentText } from '../base/apply-files.ts'
-import { isGoDocument } from '../base/languages.ts'
 import { notify } from '../base/notifications.ts'
 import type { Server } from './server.ts'
-
-/** FileChangeType.Changed. Importing it would load the language client before it is needed. */
-const CHANGED = 2
-
-/**
- * Notifies the server of saved Go files. The file watcher is not enough: it starts late, and a setting can exclude
- * folders from it.
- */
-export function reportSavedGoFiles(context: ExtensionContext, server: Server): void {
-  context.subscriptions.push(
-    workspace.onDidSaveTextDocument(document => {
-      const changes = [{ uri: String(document.uri), type: CHANGED }]
-      if (isGoDocument(document)) server.tell('workspace/didChangeWatchedFiles', { changes })
-    }),
-  )
-}
 
 /** Quick fixes in Go files. They are for the saved text, so a file with unsaved changes has none. */
 export function registerMarkerFixes(context: ExtensionContext, server: Server): void {

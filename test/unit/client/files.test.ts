@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { createWorkspaceFiles, type FileAccess } from '../../../client/src/server/files.ts'
-import { GO_FILES_GLOB } from '../../../server/src/base/file-names.ts'
+import { GO_FILES_GLOB, INSTALLER_FILES_GLOB } from '../../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 
 /** Files by their path in the only folder of the workspace, "a:/". */
@@ -54,6 +54,15 @@ test("of Go's vendor folder, only modules.txt is listed, with and without a sear
   const toUri = (path: string) => `a:/${path}`
   for (const found of [paths.map(toUri), []])
     assert.deepEqual((await createWorkspaceFiles(access(files, found)).list()).toSorted(), listed.map(toUri).toSorted())
+})
+
+test('scripts are listed, with and without a search', async () => {
+  const files = { 'web.yaml': '', 'ci/deploy.sh': '', Makefile: '' }
+  const uris = Object.keys(files).map(path => `a:/${path}`)
+  const find: FileAccess['find'] = async include =>
+    uris.filter(uri => uri.endsWith('.yaml') !== (include === INSTALLER_FILES_GLOB))
+  for (const fileAccess of [access(files), { ...access({}), find }])
+    assert.deepEqual((await createWorkspaceFiles(fileAccess).list()).toSorted(), uris.toSorted())
 })
 
 const searches: [what: string, find: FileAccess['find']][] = [

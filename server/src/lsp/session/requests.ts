@@ -7,7 +7,7 @@ import {
   type RequestType,
   ResponseError,
 } from 'vscode-languageserver'
-import { isGoFile } from '../../base/file-names.ts'
+import { isGoFile, isScriptFileName } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { isObject, readUriParam } from '../connection/params.ts'
 import { runCancellable } from '../connection/turn.ts'
@@ -200,12 +200,12 @@ async function prepareOpenText(
 }
 
 /**
- * Returns the open file that a request is about. A question can also be asked in a Go file, which clients do not send,
- * and in a configuration that is not open. Both get an empty document.
+ * Returns the open file that a request is about. A question can also be asked in a Go file or a script, which clients
+ * do not send, and in a configuration that is not open. These get an empty document.
  */
 function findDocument({ documents }: Session, uri: string): OpenDocument | undefined {
   const emptyDocument = { uri, version: 0, revision: 0, stream: () => ({ documents: [] }) }
-  if (isGoFile(uri)) return emptyDocument
+  if (isGoFile(uri) || isScriptFileName(uri)) return emptyDocument
   return documents.get(uri) ?? (isConfigurationUri(uri) ? emptyDocument : undefined)
 }
 

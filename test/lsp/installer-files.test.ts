@@ -1,0 +1,72 @@
+/** The server keeps the saved text of the scripts and templates that can install a chart. */
+import assert from 'node:assert/strict'
+import { symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { test } from 'vitest'
+import type { Connection } from 'vscode-languageserver'
+import { runSync } from '../../server/src/base/task.ts'
+import { createOpenDocuments } from '../../server/src/lsp/files/documents.ts'
+import { watchDownloadCache } from '../../server/src/lsp/files/download-cache.ts'
+import { createDisk, NO_FILES } from '../../server/src/lsp/files/file-source.ts'
+import { createFileStore } from '../../server/src/lsp/files/file-store.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
+import { type Files, folderWith } from '../support/cli/in-process.ts'
+
+const INSTALL = 'helm install web charts/web\n'
+
+/** Opens the folder "repo". Any warning fails the test. */
+async function openStore(files: Files) {
+  const path = join(folderWith(files), 'repo')
+  const folder = pathToFileURL(path).href
+  const host = createNodeEnvironment(undefined)
+  host.setFolders?.([folder])
+  const connection = { console: { warn: assert.fail } } as unknown as Connection
+  const disk = createDisk(host.files ?? NO_FILES, connection, false)
+  const documents = createOpenDocuments({ units: (_, character) => character })
+  const sources = { host, disk, documents, downloadCache: watchDownloadCache(undefined) }
+  const store = createFileStore(sources, [folder], await disk.list([folder]))
+  async function readTexts() {
+    runSync(store.compare(await disk.list([folder]), () => false))
+    for (const uri of store.takeOutdated()) await store.read(uri)
+    const snapshot = store.groupOf(`${folder}/deploy.sh`).snapshot({}, () => true)
+    return Object.fromEntries(Array.from(snapshot.files, ([uri, file]) => [uri.slice(folder.length + 1), file.text()]))
+  }
+  return { path, folder, store, readTexts }
+}
+
+test('installer files have their text, unless they are unrelated, ignored or outside', async () => {
+  const kept = {
+    '.whichrule.yaml': 'ignore: [old]\n',
+    '.gitlab-ci.yml': `a: { script: [${INSTALL}] }`,
+    'deploy.sh': INSTALL,
+    Makefile: INSTALL,
+    'helmfile.yaml.gotmpl': 'releases: []\n',
+    'prod.gotmpl': 'a: 1\n',
+    'prod.yaml.gotmpl': 'a: 1\n',
+  }
+  const files = { ...kept, 'build.sh': 'make\n', 'old/deploy.sh': INSTALL, '../outside.sh': INSTALL }
+  const { path, folder, store, readTexts } = await openStore(
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [`repo/${name}`, text])),
+  )
+  symlinkSync('../outside.sh', join(path, 'link.sh'))
+  assert.deepEqual(await readTexts(), kept)
+  assert.equal(store.isChecked(`${folder}/deploy.sh`), false)
+})
+
+test('a script joins and leaves the files when it is saved, and has a baseline in both cases', async () => {
+  const { path, folder, store, readTexts } = await openStore({ 'repo/deploy.sh': 'true\n' })
+  for (const [text, expected] of [
+    ['make\n\n', undefined],
+    [INSTALL, INSTALL],
+    ['make\n', undefined],
+  ] as const) {
+    writeFileSync(join(path, 'deploy.sh'), text)
+    assert.equal((await readTexts())['deploy.sh'], expected)
+    const versions = store.versionsOf(new Map([[`${folder}/deploy.sh`, 'helm list\n']]))
+    assert.deepEqual(
+      versions.map(({ file }) => file?.text()),
+      ['helm list\n'],
+    )
+  }
+})
