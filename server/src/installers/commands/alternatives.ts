@@ -1,0 +1,170 @@
+/** Evaluates a job once for each way in which it can install its releases. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByJson } from '../../base/memoize.ts'
+import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
+import { nodeToValue } from '../../yaml/value.ts'
+import type { Installation, InstalledRelease, Unknown } from '../installation.ts'
+import type { Paths } from './paths.ts'
+import type { Job, Run } from './programs.ts'
+import { type ReadRelease, readRelease, toLabel } from './release.ts'
+import { readSetKeys } from './set-flags.ts'
+import { Budget, type Choices, type Split, Symbols } from './symbols.ts'
+
+const MAX_COMBINATIONS = 32
+
+interface Variant {
+  labels: readonly { text: string; isKept: boolean }[]
+  releases: InstalledRelease[]
+  run: Run
+}
+
+const describeLayer = (layer: ValuesLayer): unknown =>
+  'file' in layer ? layer.file.path : 'root' in layer ? nodeToValue(layer.root) : layer
+
+const describeRelease = ({ chart, name, namespace, values, unknown }: InstalledRelease): string =>
+  JSON.stringify([chart, name, namespace, values.map(describeLayer), unknown])
+
+const identifyChart = ({ release: { chart } }: ReadRelease): string =>
+  chart.type === 'remote' ? chart.name : chart.type === 'local' ? chart.folder : ''
+
+/** The first branch that has only one of two commands. */
+function findFork(a: ReadRelease, b: ReadRelease): Split | undefined {
+  const [first, second] = [a.call.guards, b.call.guards]
+  const own = first.find(({ fork, arm }, at) => fork.key !== second[at]?.fork.key || arm !== second[at]?.arm)
+  return (own ?? second[first.length])?.fork
+}
+
+function findSplit(reads: readonly ReadRelease[]): Split | undefined {
+  const installs = reads.filter(read => !read.reusesValues)
+  for (const [first, ...others] of groupBy(installs, read => `${read.name} ${identifyChart(read)}`).values())
+    for (const other of others) {
+      const fork = first && describeRelease(first.release) !== describeRelease(other.release) && findFork(first, other)
+      if (fork) return fork
+    }
+  return reads.flatMap(({ call }) => call.guards).find(({ fork }) => fork.isEager)?.fork
+}
+
+/** Applies a command with --reuse-values to the release that an earlier command installs. */
+function adjust(base: ReadRelease, next: ReadRelease): ReadRelease {
+  const { values, unknown } = next.release
+  const isCertain = next.call.guards.every(
+    ({ fork, arm }, at) => fork.key === base.call.guards[at]?.fork.key && arm === base.call.guards[at]?.arm,
+  )
+  const toUnknown = (layer: ValuesLayer): Unknown => ({
+    title: 'a conditional helm upgrade',
+    text: JSON.stringify(describeLayer(layer)),
+    keys: 'set' in layer ? readSetKeys(layer.set) : undefined,
+  })
+  const release = {
+    ...base.release,
+    values: [...base.release.values, ...(isCertain ? values : [])],
+    unknown: [...base.release.unknown, ...unknown, ...(isCertain ? [] : values.map(toUnknown))],
+  }
+  return { ...base, release }
+}
+
+/** Returns the different ways in which consecutive commands install each release, as for several clusters. */
+function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
+  return [
+    ...groupBy(reads, read => `${read.name} ${read.namespace} ${read.name ? '' : identifyChart(read)}`).values(),
+  ].map(group => {
+    const ways: ReadRelease[] = []
+    for (const read of group) {
+      const base = read.reusesValues ? ways.pop() : undefined
+      const previous = { title: 'the values of the installed release', text: '--reuse-values' }
+      const unknown = [...read.release.unknown, ...(read.reusesValues ? [previous] : [])]
+      ways.push(base ? adjust(base, read) : { ...read, release: { ...read.release, unknown } })
+    }
+    return [...groupBy(ways, way => describeRelease(way.release)).values()].flatMap(([way]) => way?.release ?? [])
+  })
+}
+
+function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], run: Run, room: number): Variant[] {
+  const ways = listWays(reads)
+  const count = ways.reduce((most, { length }) => Math.max(most, length), 0)
+  if (count > room) {
+    const unknown = [{ title: 'further helm commands', text: ways.flat().map(describeRelease).join() }]
+    const releases = ways.flatMap(([first, second]) =>
+      first ? [second ? { ...first, unknown: [...first.unknown, ...unknown] } : first] : [],
+    )
+    return [{ labels, releases, run }]
+  }
+  return Array.from({ length: count }, (_, at) => {
+    const file = ways.find(({ length }) => length === count)?.[at]?.editableFile
+    const own = count > 1 ? [{ text: file ? toLabel(file) : `${at + 1}`, isKept: false }] : []
+    return { labels: [...labels, ...own], releases: ways.flatMap(way => way[at] ?? way.at(-1) ?? []), run }
+  })
+}
+
+function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbols): Variant[] {
+  const variants: Variant[] = []
+  let room = MAX_COMBINATIONS - 1
+  const visit = (choices: Choices, labels: Variant['labels']): void => {
+    const symbols = symbolsFor(choices)
+    const run: Run = {
+      symbols,
+      paths,
+      calls: [],
+      repositories: new Map(),
+      written: new Map(),
+      inputs: new Set(),
+      createsCluster: false,
+    }
+    job.evaluate(run)
+    const results = run.calls.flatMap(call => readRelease(call, run) ?? [])
+    const reads = results.filter(result => 'release' in result)
+    const split = results.find(result => result.split)?.split ?? findSplit(reads)
+    if (split && Math.max(split.options.length - 1, 1) <= room) {
+      room -= Math.max(split.options.length - 1, 1)
+      for (const option of split.options)
+        symbols.budget.nest(() =>
+          visit({ ...choices, ...option.choices }, [...labels, { text: option.label, isKept: split.isEager === true }]),
+        )
+      return
+    }
+    const found = listVariants(reads, labels, run, room + 1)
+    room -= Math.max(found.length - 1, 0)
+    variants.push(...found)
+  }
+  visit({}, [])
+  return [
+    ...groupBy(variants, ({ releases, run }) => run.createsCluster + releases.map(describeRelease).join()).values(),
+  ].flatMap(([first]) => first ?? [])
+}
+
+function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile): Installation[] {
+  const counts = new Map<string, number>()
+  return variants.map(({ labels, releases, run }) => {
+    const texts = labels.filter(({ isKept }) => isKept || variants.length > 1).map(({ text }) => text)
+    const named = [...new Set(texts.filter(text => text !== 'else' && text !== 'then'))]
+    const suffix = named.length > 0 ? named.join('-') : texts.at(-1)
+    const name = suffix === undefined ? job.name : `${job.name}@${suffix}`
+    const count = (counts.get(name) ?? 0) + 1
+    counts.set(name, count)
+    return {
+      name: count > 1 ? `${name}#${count}` : name,
+      alternatives: suffix === undefined ? undefined : job.name,
+      tool: 'helm',
+      file,
+      inputs: [...run.inputs].map(({ path }) => path),
+      releases,
+      unread: [],
+      createsCluster: run.createsCluster,
+    }
+  })
+}
+
+export function readJobs(jobs: readonly Job[], file: ChartFile, paths: Paths): Installation[] {
+  const budget = new Budget(file.text().length)
+  const symbolsFor = memoizeByJson((choices: Choices) => new Symbols(choices, budget))
+  return jobs.flatMap(job => {
+    try {
+      return toInstallations(job, explore(job, paths, symbolsFor), file)
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      const unread = [{ title: 'commands that are too complex to evaluate', text: file.text() }]
+      return [{ name: job.name, tool: 'helm', file, inputs: [], releases: [], unread }]
+    }
+  })
+}

@@ -1,0 +1,78 @@
+/** Resolves the chart argument of a helm command. */
+
+import { fileNameOfPath } from '../../base/file-names.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import type { ChartReference } from '../installation.ts'
+import { indexFolders, matchCharts, toAbsolute } from './paths.ts'
+import type { Run } from './programs.ts'
+import { isKnown, MARKER, toPlaceholders } from './symbols.ts'
+
+/** The argument and the flags --repo and --version, with the defaults of their variables. */
+interface ChartArguments {
+  chart: string
+  repository: string | undefined
+  version: string
+  folder: string
+  start: string
+}
+
+const ANY = '\ue0100\ue011'
+
+/** Also finds the repositories that another job or target adds. */
+const findRepositories = memoizeByObject(
+  (file: ChartFile) =>
+    new Map(
+      [...file.text().matchAll(/ repo add (?:--\S+ )?([\w.-]+) +["']?(https?:[^\s"';]+)/g)].map(([, name, url]) => [
+        name,
+        url,
+      ]),
+    ),
+)
+
+function findPackagedCharts(archive: string, { paths: { files } }: Run): ChartReference | undefined {
+  const name = fileNameOfPath(archive).replace(/(?:-v?(?:\d+\.|\*|\ue010).*|\*?\.tgz)$/s, '')
+  const folders = [...files.chartFolders].filter(folder => {
+    const declared = /^name: *["']?([\w.-]+)/m.exec(files.fileAt(files.join(folder, 'Chart.yaml'))?.text() ?? '')?.[1]
+    return !isKnown(name) || name === '' || name === (declared ?? fileNameOfPath(folder))
+  })
+  return folders.length > 0 ? { type: 'unknown', folders } : undefined
+}
+
+/** Returns undefined for a local path that is not a chart. */
+export function resolveChart(given: ChartArguments, run: Run, file: ChartFile): ChartReference | undefined {
+  const { chart, repository, folder, start } = given
+  const { files } = run.paths
+  const version = toPlaceholders(given.version)
+  const name = toPlaceholders(fileNameOfPath(chart))
+  const fromRepository = (url = ''): ChartReference => ({
+    type: 'remote',
+    name,
+    version,
+    source: parseRemoteChart(toPlaceholders(url), name, version),
+  })
+  if (repository !== undefined) return fromRepository(repository)
+  if (chart.startsWith('oci://')) {
+    const [, url = '', tag = version] = /^(.*?)(?::([^:/]+))?$/s.exec(toPlaceholders(chart)) ?? []
+    return { type: 'remote', name: fileNameOfPath(url), version: tag, source: parseRemoteArtifact(url, tag) }
+  }
+  if (chart.includes('://')) return fromRepository()
+  if (chart.endsWith('.tgz')) return findPackagedCharts(chart, run)
+  const absolute = chart.startsWith('\ue010') ? chart : toAbsolute(folder, chart)
+  const path = run.paths.resolve(absolute, start)
+  if (path !== undefined && files.chartFolders.has(path)) return { type: 'local', folder: path }
+  const alias = /^(\w[\w.-]*)\/[^/]+$/.exec(chart)?.[1]
+  const url = alias && (run.repositories.get(alias) ?? findRepositories(file).get(alias))
+  if (url) return fromRepository(url)
+  if (!isKnown(absolute)) {
+    // Nothing is known about the folders before the last "..".
+    const pattern = path ?? absolute.replace(/^.*\/\.\.(?=\/|$)/s, ANY).replace(/\/\.(?=\/|$)|\/$/g, '')
+    const folders = matchCharts(files)(pattern.replace(MARKER, ANY))
+    if (folders.length > 0) return { type: 'unknown', folders }
+  }
+  if (!alias || /^(?:charts?|helm|deploy)$/.test(alias)) return undefined
+  return indexFolders(files).has(run.paths.resolve(toAbsolute(folder, alias), start) ?? alias)
+    ? undefined
+    : fromRepository()
+}

@@ -1,0 +1,139 @@
+/** Reads the jobs of a GitHub workflow. */
+
+import { once } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { childAt, listEntries, listItems, parseJobFile, textOf } from './job-yaml.ts'
+import { combineAxes, type Row, readMatrixValue } from './matrix.ts'
+import { toAbsolute } from './paths.ts'
+import type { Job, Run } from './programs.ts'
+import { type Condition, negate, Scope } from './scope.ts'
+import { parseEmbeddedScript } from './script.ts'
+import { EXPORTED, Shell } from './shell.ts'
+import { ROOT } from './symbols.ts'
+
+const CLUSTER_ACTION = /(?:^|[/_-])(?:kind|k3d|minikube)(?:$|[/@_-])/i
+
+interface Context {
+  root: Node | undefined
+  rows: readonly Row[]
+  scope: Scope
+}
+
+function toRow(node: Node | undefined, name = ''): Row {
+  if (node?.type !== 'mapping') return new Map([[name, textOf(node) ?? '$']])
+  return new Map(
+    listEntries(node).flatMap(([key, value]): [string, string][] =>
+      name === '' ? [...toRow(value, key)] : [[`${name}.${key}`, textOf(value) ?? '$']],
+    ),
+  )
+}
+
+function listRows(matrix: Node | undefined): Row[] {
+  const axes = listEntries(matrix).filter(([key]) => key !== 'include' && key !== 'exclude')
+  const [included = [], excluded = []] = ['include', 'exclude'].map(key =>
+    listItems(childAt(matrix, key)).map(item => toRow(item)),
+  )
+  if (axes.length === 0) return included
+  const combined = combineAxes(
+    axes.map(([key, axis]) =>
+      (axis?.type === 'sequence' ? listItems(axis) : [undefined]).map(item => toRow(item, key)),
+    ),
+  )
+  if (!combined) return []
+  const originals = combined.filter(
+    row => !excluded.some(other => [...other].every(([key, value]) => row.get(key) === value)),
+  )
+  const fits = (row: Row, extra: Row): boolean => [...extra].every(([key, value]) => (row.get(key) ?? value) === value)
+  return [
+    ...originals.map(row => new Map([row, ...included.filter(extra => fits(row, extra))].flatMap(part => [...part]))),
+    ...included.filter(extra => !originals.some(row => fits(row, extra))),
+  ]
+}
+
+function evaluateOperand(expression: string, { root, rows, scope }: Context): string {
+  const { symbols } = scope
+  const literal = /^'([^']*)'$|^(true|false|\d+)$/.exec(expression)
+  if (literal) return literal[1] ?? literal[2] ?? ''
+  if (!/^[\w.-]+$/.test(expression)) return symbols.computed(expression, 'an expression')
+  const title = `\${{ ${expression} }}`
+  const [, context, name = ''] = /^(?:github\.event\.(?=inputs))?(\w+)\.(.*)$/.exec(expression) ?? []
+  if (expression === 'github.workspace') return ROOT
+  if (context === 'env') return scope.get(`step.${name}`) ?? scope.get(EXPORTED + name) ?? symbols.variable(name)
+  if (context === 'matrix') return readMatrixValue(rows, name, title, symbols)
+  if (context !== 'inputs') return symbols.create({ key: expression, title })
+  const triggers = childAt(root, 'on') ?? childAt(root, 'true')
+  const [fallback] = listEntries(triggers).flatMap(
+    ([, trigger]) => textOf(childAt(trigger, 'inputs', name, 'default')) ?? [],
+  )
+  return symbols.create({ key: `inputs.${name}`, title, fallback: fallback?.includes('${{') ? undefined : fallback })
+}
+
+function evaluate(expression: string, context: Context): string {
+  const [, left, right] = /^([\w.-]+) *\|\| *('[^']*'|[\w.-]+)$/.exec(expression) ?? []
+  if (left === undefined || right === undefined) return evaluateOperand(expression, context)
+  const { symbols } = context.scope
+  const [value, fallback] = [evaluateOperand(left, context), evaluateOperand(right, context)]
+  const unknown = symbols.sole(value)
+  return unknown && !unknown.split
+    ? symbols.create({ ...unknown, fallback: unknown.fallback || fallback })
+    : value || fallback
+}
+
+const expand = (text: string, context: Context): string =>
+  text.replace(/\$\{\{(.{0,1000}?)\}\}/gs, (_, expression: string) => evaluate(expression.trim(), context))
+
+function testStep(text: string | undefined, context: Context): Condition {
+  const test = text?.replace(/^\s*\$\{\{|\}\}\s*$/g, '').trim() ?? 'true'
+  if (/^(?:true|false|always\(\)|success\(\))$/.test(test)) return test !== 'false'
+  const [, left, operator, right = ''] = /^([\w.-]+) *([=!]=) *('[^']*'|\w+)$/.exec(test) ?? []
+  if (left === undefined) return context.scope.unknown(test)
+  const isEqual = context.scope.equals(evaluate(left, context), evaluate(right, context))
+  return operator === '==' ? isEqual : negate(isEqual)
+}
+
+function runStep(step: Node, folder: string, file: ChartFile, context: Context, run: Run): true {
+  const { scope } = context
+  const code = childAt(step, 'run')
+  if (CLUSTER_ACTION.test(textOf(childAt(step, 'uses')) ?? '')) run.createsCluster = true
+  if (code?.type !== 'scalar' || /pwsh|powershell|python|cmd/.test(textOf(childAt(step, 'shell')) ?? '')) return true
+  const { offset } = parseJobFile(file)
+  const changes = scope.isolate(() => {
+    const own = listEntries(childAt(step, 'env')).map(
+      ([name, value]) => [name, expand(textOf(value) ?? '', context)] as const,
+    )
+    for (const [name, value] of own) for (const prefix of ['', 'step.']) scope.set(prefix + name, value)
+    const path = expand(textOf(childAt(step, 'working-directory')) ?? folder, context)
+    scope.set('PWD', toAbsolute(ROOT, path))
+    new Shell(run, scope).runScript(
+      parseEmbeddedScript(expand(code.text, context), file, { start: offset + code.start, end: offset + code.end }),
+    )
+  })
+  for (const [name, value] of changes)
+    if (name.startsWith(EXPORTED)) for (const key of [name, name.slice(EXPORTED.length)]) scope.set(key, value)
+  return true
+}
+
+function runJob(job: Node | undefined, rows: readonly Row[], file: ChartFile, run: Run): void {
+  const { root } = parseJobFile(file)
+  const scope = new Scope(run.symbols)
+  const context = { root, rows, scope }
+  scope.set('GITHUB_WORKSPACE', ROOT)
+  for (const [name, node] of [root, job].flatMap(owner => listEntries(childAt(owner, 'env')))) {
+    const value = expand(textOf(node) ?? '', context)
+    for (const prefix of ['', EXPORTED]) scope.set(prefix + name, value)
+  }
+  const [folder = '.'] = [job, root].flatMap(
+    owner => textOf(childAt(owner, 'defaults', 'run', 'working-directory')) ?? [],
+  )
+  if (testStep(textOf(childAt(job, 'if')), context) === false) return
+  for (const step of listItems(childAt(job, 'steps')))
+    scope.branch(testStep(textOf(childAt(step, 'if')), context), () => runStep(step, folder, file, context, run))
+}
+
+export function listGitHubJobs(file: ChartFile): Job[] {
+  return listEntries(childAt(parseJobFile(file).root, 'jobs')).map(([name, job]) => {
+    const rows = once(() => listRows(childAt(job, 'strategy', 'matrix')))
+    return { name: `${file.path}@${name}`, evaluate: run => runJob(job, rows(), file, run) }
+  })
+}

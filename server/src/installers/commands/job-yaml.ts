@@ -1,0 +1,34 @@
+/** Reads the YAML of CI jobs. A node of an unexpected type counts as missing. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
+import { cutDocuments } from '../../yaml/parse/cut.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import type { Node } from '../../yaml/tree.ts'
+
+/** The last document, because a GitLab file can start with a header. */
+export const parseJobFile = memoizeByObject((file: ChartFile): { root: Node | undefined; offset: number } => {
+  const text = file.text()
+  const documents = [...cutDocuments(text)].map(({ start, end }) => ({
+    root: parseDocument(text.slice(start, end)).root,
+    offset: start,
+  }))
+  return documents.findLast(({ root }) => root?.type === 'mapping') ?? { root: undefined, offset: 0 }
+})
+
+export function childAt(node: Node | undefined, ...keys: readonly string[]): Node | undefined {
+  return keys.reduce(
+    (parent, key) => (parent?.type === 'mapping' ? deref(fieldOf(parent, key)?.value) : undefined),
+    deref(node),
+  )
+}
+
+export function listEntries(node: Node | undefined): [string, Node | undefined][] {
+  return node?.type === 'mapping' ? fieldsOf(node).all.map(({ key, value }) => [key, deref(value)]) : []
+}
+
+export const listItems = (node: Node | undefined): Node[] =>
+  node?.type === 'sequence' ? node.items.flatMap(({ value }) => deref(value) ?? []) : []
+
+export const textOf = (node: Node | undefined): string | undefined => (node?.type === 'scalar' ? node.text : undefined)

@@ -1,0 +1,114 @@
+/** Reads the targets of a Makefile as jobs. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import { type Makefile, type MakeStatement, parseMakefile, type Target } from './make-syntax.ts'
+import { assignBuiltIns, assignMake, expandMake, testMake } from './make-variables.ts'
+import { type Paths, toAbsolute } from './paths.ts'
+import type { Job, Run } from './programs.ts'
+import { negate, Scope } from './scope.ts'
+import { parseEmbeddedScript } from './script.ts'
+import { Shell } from './shell.ts'
+import { START, type Symbols, splitWords } from './symbols.ts'
+
+const MAX_PREREQUISITES = 100
+
+interface Variables {
+  scope: Scope
+  included: Set<ChartFile>
+}
+
+function runStatements(statements: readonly MakeStatement[], variables: Variables, paths: Paths): true {
+  const { scope, included } = variables
+  for (const statement of statements) {
+    if (statement.type === 'assignment') assignMake(statement, scope)
+    else if (statement.type === 'conditional') {
+      const runArm = (arm: 0 | 1) => () => runStatements(statement.arms[arm], variables, paths)
+      scope.branch(testMake(statement.test, scope), runArm(0), runArm(1))
+    } else
+      for (const path of splitWords(scope.symbols.withDefaults(expandMake(statement.paths, scope)))) {
+        const file = paths.findFile(toAbsolute(START, path))
+        if (!file || included.has(file)) continue
+        included.add(file)
+        runStatements(parseMakefile(file).statements, variables, paths)
+      }
+  }
+  return true
+}
+
+function runRecipe(name: string, target: Target, file: ChartFile, scope: Scope, run: Run): void {
+  const isOneShell = parseMakefile(file).targets.has('.ONESHELL')
+  const shellScope = new Scope(run.symbols)
+  const shell = new Shell(run, shellScope)
+  shellScope.set('PWD', START)
+  scope.set('@', name.replace('%', '$*'))
+  for (const { line, within } of target.recipe) {
+    const text = expandMake(line.text, scope)
+      .replace(/(?<!\\\n)^[\t @+-]+/gm, '')
+      .replaceAll('\\\n\t', '\\\n')
+    if (!isOneShell && !/install|upgrade|repo|create|start|sed|yq|>/.test(text)) continue
+    const runLine = (): void => {
+      // Exported variables of make reach the shell.
+      for (const [, used = ''] of `${text} $HELM_NAMESPACE`.matchAll(/\$\{?([A-Za-z_]\w*)/g))
+        if (scope.get(used) !== undefined && shellScope.get(used) === undefined)
+          shellScope.set(used, expandMake(`$(${used})`, scope))
+      shell.runScript(parseEmbeddedScript(text, file, line))
+    }
+    const runWithin = (depth: number): true => {
+      const guard = within[depth]
+      if (guard) {
+        const condition = testMake(guard.test, scope)
+        shellScope.branch(guard.arm === 0 ? condition : negate(condition), () => runWithin(depth + 1))
+      } else if (isOneShell) runLine()
+      else shellScope.isolate(runLine)
+      return true
+    }
+    runWithin(0)
+  }
+}
+
+/** The targets that a target needs or runs with $(MAKE), also indirectly. */
+function listPrerequisites(name: string, { targets }: Makefile): string[] {
+  const names = new Set([name])
+  for (const next of names) {
+    const { prerequisites = [], recipe = [] } = targets.get(next) ?? {}
+    const called = recipe.flatMap(({ line }) => splitWords(/(?:\$[({]MAKE[)}]|\bmake) (.*)/.exec(line.text)?.[1] ?? ''))
+    for (const other of [...prerequisites, ...called])
+      if (targets.has(other) && names.size < MAX_PREREQUISITES) names.add(other)
+  }
+  return [...names].slice(1)
+}
+
+export function listMakeJobs(file: ChartFile, paths: Paths): Job[] {
+  const makefile = parseMakefile(file)
+  const variablesFor = memoizeByObject((symbols: Symbols): Variables => {
+    const variables = { scope: new Scope(symbols), included: new Set([file]) }
+    assignBuiltIns(file.path, variables.scope)
+    runStatements(makefile.statements, variables, paths)
+    return variables
+  })
+  const evaluate = (name: string, target: Target, run: Run): void => {
+    const { scope, included } = variablesFor(run.symbols)
+    for (const input of included) if (input !== file) run.inputs.add(input)
+    scope.isolate(() => {
+      for (const assignment of target.variables) assignMake(assignment, scope)
+      runRecipe(name, target, file, scope, run)
+      // Prerequisites inherit the target's variables. Otherwise, their releases belong to their own installations.
+      const inherits = target.variables.length > 0 && run.calls.length === 0
+      if (!inherits && run.calls.length === 0) return
+      const other = inherits ? run : { ...run, calls: [], written: new Map() }
+      for (const needed of listPrerequisites(name, makefile)) {
+        const prerequisite = makefile.targets.get(needed)
+        scope.isolate(() => {
+          for (const assignment of prerequisite?.variables ?? []) assignMake(assignment, scope)
+          if (prerequisite) runRecipe(needed, prerequisite, file, scope, other)
+        })
+      }
+      run.createsCluster ||= other.createsCluster
+    })
+  }
+  return [...makefile.targets].map(([name, target]) => ({
+    name: `${file.path}@${name}`,
+    evaluate: run => evaluate(name, target, run),
+  }))
+}

@@ -1,0 +1,87 @@
+/** Recognizes the programs that matter to an installation, and records what they do. */
+
+import { fileNameOfPath } from '../../base/file-names.ts'
+import type { ChartFile, Origin } from '../../helm/model/types.ts'
+import type { Paths } from './paths.ts'
+import type { Scope } from './scope.ts'
+import { type Symbols, splitWords } from './symbols.ts'
+
+export interface HelmCall {
+  /** The arguments, without "install" or "upgrade". */
+  words: readonly string[]
+  folder: string
+  origin: Origin
+  guards: Scope['guards']
+  /** HELM_NAMESPACE, if the file sets it. */
+  namespace: string | undefined
+  /** The number of files that were written before it. */
+  writes: number
+}
+
+/** One evaluation of a script, a target or a job. */
+export interface Run {
+  symbols: Symbols
+  paths: Paths
+  calls: HelmCall[]
+  repositories: Map<string, string>
+  /** The absolute paths of the files that commands write, numbered in that order. */
+  written: Map<string, number>
+  inputs: Set<ChartFile>
+  createsCluster: boolean
+}
+
+/** A script, a Make target or a CI job. */
+export interface Job {
+  name: string
+  evaluate(run: Run): void
+}
+
+const WRAPPER =
+  /^(?:sudo|env|time|timeout|command|exec|eval|nice|nohup|microk8s|(?:\w+[_-])?(?:retry|run|try|exec|execute)(?:[_-](?:cmd|command|with_\w+|retry))?)$/
+const WRAPPER_ARGUMENT = /^(?:-|\d|\w+=)/
+
+/** The name of a program. A variable such as $HELM stands for its program, even if a command looks up its path. */
+export function nameProgram(word: string, symbols: Symbols): string {
+  const name = fileNameOfPath(symbols.withDefaults(word))
+  const variable = /^\$\(?(helm|kind|k3d|minikube|sudo)3?(?:_?(?:bin|binary|cmd|path|exe))?\)?$/i.exec(
+    symbols.sole(name)?.title ?? '',
+  )
+  return variable?.[1]?.toLowerCase() ?? name.replace(/^(?:microk8s\.)?(helm|kind)(?:3|\.exe|-v?[\d\ue010].*)?$/, '$1')
+}
+
+/** Removes wrappers such as "sudo -E" and "retry 3". Any other word before the program, as in "sudo echo", ends the search. */
+export function unwrap(command: readonly string[], symbols: Symbols, isFunction: (name: string) => boolean): string[] {
+  const [first = '', ...rest] = command
+  const words = symbols.sole(first)?.fallback ? [...splitWords(symbols.withDefaults(first)), ...rest] : command
+  let at = 0
+  const isWrapper = (word = ''): boolean => !isFunction(word) && WRAPPER.test(nameProgram(word, symbols))
+  while (isWrapper(words[at]) && !/^-[vV]$/.test(words[at + 1] ?? ''))
+    for (at++; WRAPPER_ARGUMENT.test(words[at] ?? ''); at++) if (words[at] === '-u') at++
+  return words.slice(at)
+}
+
+export const createsCluster = (program: string, words: readonly string[]): boolean =>
+  program === 'minikube'
+    ? words.includes('start')
+    : (program === 'kind' || program === 'k3d') && words.includes('create') && words.includes('cluster')
+
+export const editsInPlace = (program: string, words: readonly string[]): boolean =>
+  /^(?:g?sed|yq)$/.test(program) && words.some(word => /^(?:-[a-zE]?i|--in-?place)/.test(word))
+
+/** The index of Helm's subcommand, which can follow global flags and the plugin "secrets". */
+export function findSubcommand(words: readonly string[], symbols: Symbols): number {
+  let at = 0
+  for (let word = words[0]; word !== undefined; word = words[++at]) {
+    if (/^(?:-n|--namespace|--kube-[a-z-]+|--kubeconfig|--(?:registry|repository)-[a-z]+)$/.test(word)) at++
+    else if (!word.startsWith('-') && word !== 'secrets' && !symbols.sole(word)) break
+  }
+  return at
+}
+
+export function addRepository(words: readonly string[], run: Run): void {
+  const at = words.findIndex(word => /^(?:https?|oci):\/\//.test(run.symbols.withDefaults(word)))
+  const name = words
+    .slice(0, at)
+    .findLast((word, i) => !word.startsWith('-') && !/^--(?:username|password)$/.test(words[i - 1] ?? ''))
+  if (at > 0 && name) run.repositories.set(run.symbols.withDefaults(name), run.symbols.withDefaults(words[at] ?? ''))
+}

@@ -1,0 +1,54 @@
+/** Reads helm install and helm upgrade in shell scripts, Makefiles, GitHub workflows and GitLab jobs. */
+
+import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import type { InstallerReader } from '../installation.ts'
+import { readJobs } from './alternatives.ts'
+import { listGitHubJobs } from './github.ts'
+import { listGitLabJobs } from './gitlab.ts'
+import { listMakeJobs } from './makefile.ts'
+import { createPaths, type Paths, rootOf } from './paths.ts'
+import type { Job, Run } from './programs.ts'
+import { Scope } from './scope.ts'
+import { parseScriptFile } from './script.ts'
+import { Shell } from './shell.ts'
+import { HERE, START } from './symbols.ts'
+
+function runScriptFile(file: ChartFile, run: Run): void {
+  const scope = new Scope(run.symbols)
+  scope.set('PWD', START)
+  for (const name of ['0', 'BASH_SOURCE']) scope.set(name, `${HERE}/${fileNameOfPath(file.path)}`)
+  const shell = new Shell(run, scope)
+  shell.runScript(parseScriptFile(file))
+  shell.runUncalledFunctions(file.text())
+}
+
+const FORMATS: readonly {
+  pattern: RegExp
+  starts: readonly ('own' | 'root')[]
+  listJobs(file: ChartFile, paths: Paths): Job[]
+}[] = [
+  {
+    pattern: /\.(?:ba)?sh$/,
+    starts: ['own', 'root'],
+    listJobs: file => [{ name: file.path, evaluate: run => runScriptFile(file, run) }],
+  },
+  { pattern: /(?:^|\/)(?:GNUm|M|m)akefile$/, starts: ['own'], listJobs: listMakeJobs },
+  { pattern: /\.mk$/, starts: ['root', 'own'], listJobs: listMakeJobs },
+  { pattern: /(?:^|\/)\.github\/workflows\/[^/]+\.ya?ml$/, starts: ['root'], listJobs: listGitHubJobs },
+  { pattern: /\.gitlab-ci\.ya?ml$/, starts: ['root'], listJobs: listGitLabJobs },
+]
+
+const canInstall = memoizeByObject(
+  (file: ChartFile) => !file.unreadReason && /helm/i.test(file.text()) && /install|upgrade/.test(file.text()),
+)
+
+export const readHelmCommands: InstallerReader = files =>
+  files.files.flatMap(file => {
+    const format = FORMATS.find(({ pattern }) => pattern.test(file.path))
+    if (!format || !canInstall(file)) return []
+    const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))
+    const paths = createPaths(files, file, [...starts])
+    return readJobs(format.listJobs(file, paths), file, paths)
+  })

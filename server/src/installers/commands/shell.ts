@@ -1,0 +1,418 @@
+/** Follows a shell script without executing anything, and records its helm commands. */
+
+import type { AndOr, Assignment, Case, Command, CompoundList, For, If, ParsedScript, Statement } from 'unbash'
+import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
+import { matchPattern, type TestContext, testExpression, testWords } from './conditions.ts'
+import { rootOf, toAbsolute } from './paths.ts'
+import {
+  addRepository,
+  createsCluster,
+  editsInPlace,
+  findSubcommand,
+  nameProgram,
+  type Run,
+  unwrap,
+} from './programs.ts'
+import { type Condition, negate, type Scope } from './scope.ts'
+import { parseScriptFile, type Script } from './script.ts'
+import { HERE, isKnown, ROOT, splitWords } from './symbols.ts'
+import { dirname, expandText, expandWords } from './words.ts'
+
+type Node = Statement['command'] | CompoundList
+
+/** The prefix of the variables that a step writes to $GITHUB_ENV. */
+export const EXPORTED = 'env.'
+const DECLARATIONS = ['export', 'local', 'declare', 'typeset', 'readonly']
+
+export class Shell implements TestContext {
+  readonly scope: Scope
+  private readonly run: Run
+  private script: Script | undefined
+  private readonly functions = new Map<string, { body: Node; script: Script | undefined }>()
+  /** The functions and sourced files that are running. Recursion is not followed. */
+  private readonly active = new Set<string>()
+  private locals: Map<string, readonly string[] | undefined> | undefined
+  private jump: 'exit' | 'return' | 'break' | 'continue' | undefined
+  private output: string | undefined
+  private shifted = 0
+  private hasUnknownCommand = false
+
+  constructor(run: Run, scope: Scope) {
+    this.run = run
+    this.scope = scope
+  }
+
+  runScript(script: Script): void {
+    const outer = this.script
+    this.script = script
+    this.runList(script.tree)
+    this.script = outer ?? script
+    this.jump = undefined
+  }
+
+  /** A library of functions, or a script that calls the function that its argument names, can run any of them. */
+  runUncalledFunctions(text: string): void {
+    if (this.run.calls.length > 0 && !this.hasUnknownCommand) return
+    const counts = new Map<string, number>()
+    for (const word of text.match(/[\w:-]+/g) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1)
+    for (const [name, { script }] of [...this.functions]) {
+      if (counts.get(name) !== 1 || script !== this.script) continue
+      this.scope.isolate(() => this.call(name, undefined))
+      this.jump = undefined
+    }
+  }
+
+  read(name: string): readonly string[] {
+    const { scope } = this
+    const parameters = scope.items('@')
+    if (/^[1-9]\d*$/.test(name)) {
+      const isOpen =
+        !parameters || parameters.slice(0, Number(name)).some(item => scope.symbols.sole(item)?.key === '$@')
+      return [isOpen ? scope.symbols.variable(`${Number(name) + this.shifted}`) : (parameters[Number(name) - 1] ?? '')]
+    }
+    return (name === '*' ? parameters : scope.items(name)) ?? [scope.symbols.variable(name)]
+  }
+
+  exists(path: string): boolean {
+    const { paths } = this.run
+    const absolute = this.toAbsolute(path)
+    return paths.findFile(absolute) !== undefined || paths.findFile(`${absolute}/Chart.yaml`) !== undefined
+  }
+
+  capture(script: ParsedScript): string | undefined {
+    this.output = undefined
+    this.inSubshell(() => this.runList(script))
+    return this.output
+  }
+
+  private toAbsolute(path: string): string {
+    const expanded = this.scope.symbols.withDefaults(path)
+    return expanded.startsWith('\ue010') || expanded.startsWith('/')
+      ? expanded
+      : toAbsolute(this.scope.get('PWD') ?? '', path)
+  }
+
+  private inSubshell(work: () => void): void {
+    this.scope.isolate(work)
+    this.jump = undefined
+  }
+
+  private runList({ commands }: CompoundList | ParsedScript): Condition {
+    let status: Condition = true
+    for (const { command } of commands) if (!this.jump) status = this.runNode(command)
+    return status
+  }
+
+  private runNode(node: Node): Condition {
+    const status = this.scope.symbols.budget.nest(() => this.dispatch(node))
+    return status ?? this.scope.unknown(`${this.script?.id} ${node.pos} ${node.end}`)
+  }
+
+  private dispatch(node: Node): Condition | undefined {
+    switch (node.type) {
+      case 'Command':
+        return this.runCommand(node)
+      case 'CompoundList':
+        return this.runList(node)
+      case 'BraceGroup':
+        return this.runList(node.body)
+      case 'Redirected':
+        return this.runNode(node.command)
+      case 'TestCommand':
+        return testExpression(node.expression, this)
+      case 'AndOr':
+        return this.runChain(node, 0, true)
+      case 'Pipeline': {
+        const [first, second] = node.commands
+        if (first && !second)
+          return node.prefixes.some(({ type }) => type === 'Negation')
+            ? negate(this.runNode(first))
+            : this.runNode(first)
+        for (const command of node.commands) this.inSubshell(() => this.runNode(command))
+        break
+      }
+      case 'Subshell':
+        this.inSubshell(() => this.runList(node.body))
+        break
+      case 'Function':
+        this.functions.set(node.name.value, { body: node.body, script: this.script })
+        break
+      case 'If':
+        this.runIf(node, 0)
+        break
+      case 'Case':
+        this.runCase(node, expandText(node.word, this), 0)
+        break
+      case 'For':
+        this.runFor(node)
+        break
+      case 'While':
+        this.runList(node.clause)
+        this.runLoopBody(node.body)
+        // The loop can end before a body that always exits is reached.
+        this.jump = undefined
+        break
+      case 'Select':
+        this.scope.set(node.name.value, undefined)
+        this.runLoopBody(node.body)
+        break
+      case 'ArithmeticFor':
+        this.runLoopBody(node.body)
+    }
+    this.output = undefined
+    return undefined
+  }
+
+  private branch(condition: Condition, then: () => void, otherwise: () => void): void {
+    if (typeof condition === 'boolean') return condition ? then() : otherwise()
+    const jumps: Shell['jump'][] = []
+    const toArm = (work: () => void) => () => {
+      work()
+      const { jump } = this
+      jumps.push(jump)
+      this.jump = undefined
+      // After "return" or "break", the arm's assignments still reach later commands.
+      return jump !== 'exit'
+    }
+    this.scope.branch(condition, toArm(then), toArm(otherwise))
+    this.jump = jumps.includes(undefined) ? undefined : (jumps.find(jump => jump !== 'exit') ?? 'exit')
+    this.output = undefined
+  }
+
+  /** Runs `a && b || c` from the command at `from`, given the status of those before it. */
+  private runChain(node: AndOr, from: number, before: boolean): Condition | undefined {
+    let status: Condition = before
+    for (let at = from; at < node.commands.length && !this.jump; at++) {
+      if (typeof status !== 'boolean') {
+        const results: (Condition | undefined)[] = []
+        const { output } = this
+        this.branch(
+          status,
+          () => results.push(this.runChain(node, at, true)),
+          () => results.push(this.runChain(node, at, false)),
+        )
+        this.output ??= node.operators[at - 1] === '||' && output === ROOT ? output : undefined
+        return results[0] === results[1] ? results[0] : undefined
+      }
+      const command = node.commands[at]
+      if (command && status === (node.operators[at - 1] !== '||')) status = this.runNode(command)
+    }
+    return status
+  }
+
+  private runIf(node: If, at: number): void {
+    const arm = at === 0 ? node : node.elif[at - 1]
+    if (arm)
+      this.branch(
+        this.runList(arm.clause),
+        () => this.runList(arm.then),
+        () => this.runIf(node, at + 1),
+      )
+    else if (node.else) this.runList(node.else)
+  }
+
+  private runCase(node: Case, text: string, at: number): void {
+    const item = node.items[at]
+    if (!item) return
+    const matches = item.pattern.map(pattern => matchPattern(text, expandText(pattern, this), this.scope))
+    // An arm such as "prod|production" is represented by its first value.
+    const condition = matches.includes(true) || (matches.find(match => match !== false) ?? false)
+    this.branch(
+      condition,
+      () => this.runList(item.body),
+      () => this.runCase(node, text, at + 1),
+    )
+  }
+
+  private runFor(node: For): void {
+    const name = node.name.value
+    for (const word of node.wordlist?.flatMap(item => expandWords(item, this)) ?? this.read('@')) {
+      const isRest = this.scope.symbols.sole(word) !== undefined && !this.scope.symbols.sole(word)?.fallback
+      const unknown = this.scope.symbols.variable(name)
+      this.scope.set(name, isRest || /\{.*[,.].*\}/.test(word) ? unknown : word.replaceAll('*', unknown))
+      if (!this.runLoopBody(node.body)) break
+    }
+  }
+
+  /** Returns whether the loop continues. */
+  private runLoopBody(body: CompoundList): boolean {
+    this.runList(body)
+    const { jump } = this
+    if (jump === 'break' || jump === 'continue') this.jump = undefined
+    return jump === undefined || jump === 'continue'
+  }
+
+  private assign({ name, value, append, index }: Assignment): void {
+    const { scope } = this
+    if (index) scope.set(name, undefined)
+    else if (value.type === 'ArrayValue')
+      scope.set(name, [
+        ...((append && scope.items(name)) || []),
+        ...value.elements.flatMap(word => expandWords(word, this)),
+      ])
+    else {
+      const text = expandText(value, this)
+      const unknown = scope.symbols.sole(text)
+      const named = unknown && !unknown.split ? scope.symbols.create({ ...unknown, title: `$${name}` }) : text
+      scope.set(name, append ? (scope.get(name) ?? '') + text : named)
+    }
+  }
+
+  private declare(node: Command, isLocal: boolean): true {
+    for (const argument of node.args) {
+      const name = argument.type === 'Assignment' ? argument.name : argument.value
+      if (isLocal && !this.locals?.has(name)) this.locals?.set(name, this.scope.items(name))
+      if (argument.type === 'Assignment') this.assign(argument)
+      else if (isLocal && this.locals) this.scope.set(name, '')
+      else if (!/^-|^\w+$/.test(name)) this.scope.set(/^\w*/.exec(name)?.[0] ?? '', undefined)
+    }
+    return true
+  }
+
+  private runCommand(node: Command): Condition | undefined {
+    const assignments = node.prefix.filter(item => item.type === 'Assignment')
+    if (!node.name) {
+      for (const assignment of assignments) this.assign(assignment)
+      this.output = undefined
+      return true
+    }
+    if (DECLARATIONS.includes(node.name.text)) return this.declare(node, /^[ldt]/.test(node.name.text))
+    const words = [node.name, ...node.args].flatMap(word =>
+      word.type === 'Word' ? expandWords(word, this) : [word.text],
+    )
+    const outer = assignments.map(({ name }) => [name, this.scope.items(name)] as const)
+    for (const assignment of assignments) this.assign(assignment)
+    this.noteRedirects(node, words)
+    this.output = undefined
+    const evaluated = words[0] === 'eval' ? splitWords(words.join(' ').replace(/["']/g, '')) : words
+    const status = this.runWords(
+      unwrap(evaluated, this.scope.symbols, name => this.functions.has(name)),
+      node,
+    )
+    for (const [name, items] of outer) this.scope.set(name, items)
+    return status
+  }
+
+  private noteWrite(path: string): void {
+    const { written } = this.run
+    const key = this.scope.symbols.withDefaults(this.toAbsolute(path)).replaceAll('/./', '/')
+    if (!written.has(key)) written.set(key, written.size)
+  }
+
+  private noteRedirects(node: Command, words: readonly string[]): void {
+    for (const redirect of node.redirects) {
+      if (redirect.type !== 'Redirect' || !redirect.target || !/^>>?$/.test(redirect.operator)) continue
+      if (redirect.target.text.includes('GITHUB_ENV')) {
+        const [, name, operator, value = ''] = /^(\w+)(=|<<)(.*)$/s.exec(words.slice(1).join(' ')) ?? []
+        if (name) this.scope.set(EXPORTED + name, operator === '=' ? value : this.scope.symbols.variable(name))
+      } else this.noteWrite(expandText(redirect.target, this))
+    }
+  }
+
+  private runWords([first = '', ...words]: readonly string[], node: Command): Condition | undefined {
+    const { run, scope } = this
+    if (this.functions.has(first) && !this.active.has(first)) return this.call(first, words)
+    const program = nameProgram(first, scope.symbols)
+    if (program === 'helm') return this.runHelm(words, node)
+    if (createsCluster(program, words)) run.createsCluster = true
+    if (editsInPlace(program, words)) for (const word of words) this.noteWrite(word)
+    if (!isKnown(program)) this.hasUnknownCommand = true
+    this.output = this.print(program, words)
+    return this.runBuiltin(program, words) ?? (this.output === undefined ? undefined : program !== 'git' || undefined)
+  }
+
+  private runHelm(words: readonly string[], node: Command): Condition | undefined {
+    const { run, scope } = this
+    const at = findSubcommand(words, scope.symbols)
+    if (words[at] === 'repo' && words[at + 1] === 'add') addRepository(words.slice(at + 2), run)
+    if (this.script && (words[at] === 'install' || words[at] === 'upgrade'))
+      run.calls.push({
+        words: words.toSpliced(at, 1),
+        folder: scope.get('PWD') ?? '',
+        origin: this.script.locate(node),
+        guards: scope.guards,
+        namespace: scope.get('HELM_NAMESPACE'),
+        writes: run.written.size,
+      })
+    return /^(?:repo|dep\w*|lint|package)$/.test(words[at] ?? '') || undefined
+  }
+
+  /** The output of the programs that scripts use to find their folders. */
+  private print(program: string, words: readonly string[]): string | undefined {
+    const [operand, second] = words.filter(word => !word.startsWith('-'))
+    if (program === 'pwd') return this.scope.get('PWD')
+    if (program === 'git') return words.includes('--show-toplevel') ? ROOT : undefined
+    if (program === 'echo') return words[0]?.match(/^-[ne]+$/) ? undefined : words.join(' ')
+    if (operand === undefined || second !== undefined) return undefined
+    if (program === 'dirname') return operand.includes('/') ? dirname(operand) : isKnown(operand) ? '.' : undefined
+    if (program === 'basename')
+      return /(?:^|\/)\w[\w.-]*\/?$/.test(operand) ? fileNameOfPath(operand.replace(/\/$/, '')) : undefined
+    if (program === 'which' || program === 'command') return operand
+    return /^(?:realpath|g?readlink)$/.test(program) ? this.toAbsolute(operand) : undefined
+  }
+
+  private runBuiltin(program: string, words: readonly string[]): Condition | undefined {
+    const { scope } = this
+    if (program === '[' || program === 'test') return testWords(program === '[' ? words.slice(0, -1) : words, this)
+    if (program === 'true' || program === ':' || program === 'false') return program !== 'false'
+    if (program === 'exit' || program === 'return' || program === 'break' || program === 'continue') this.jump = program
+    else if (program === 'cd' || program === 'pushd' || program === 'popd') this.changeFolder(program, words)
+    else if (program === 'source' || program === '.') this.source(words[0] ?? '')
+    else if (program === 'unset') for (const name of words) scope.set(name, '')
+    else if (/^(?:read|mapfile|readarray|getopts)$/.test(program) || (program === 'printf' && words[0] === '-v')) {
+      for (const name of words) if (/^\w+$/.test(name)) scope.set(name, undefined)
+      return undefined
+    } else if (program === 'shift') {
+      const count = Number(words[0] ?? 1) || 1
+      if (scope.items('@')?.every(item => scope.symbols.sole(item)?.key !== '$@'))
+        scope.set('@', scope.items('@')?.slice(count))
+      else this.shifted += count
+    } else return undefined
+    return true
+  }
+
+  private changeFolder(program: string, words: readonly string[]): void {
+    const { scope } = this
+    const current = scope.get('PWD') ?? ''
+    const stack = scope.items('DIRSTACK') ?? []
+    const target = words.find(word => !/^-./.test(word)) ?? '~'
+    const folder = program === 'popd' ? stack.at(-1) : target === '-' ? scope.get('OLDPWD') : this.toAbsolute(target)
+    if (program !== 'cd') scope.set('DIRSTACK', program === 'popd' ? stack.slice(0, -1) : [...stack, current])
+    scope.set('OLDPWD', current)
+    scope.set('PWD', folder ?? current)
+  }
+
+  private source(path: string): void {
+    const { scope, run } = this
+    const file = run.paths.findFile(scope.symbols.withDefaults(this.toAbsolute(path)))
+    if (!file || file.unreadReason || this.active.has(file.path)) return
+    const outer = scope.get('BASH_SOURCE')
+    const isSibling = folderOfPath(file.path) === run.paths.resolve(HERE, '')
+    run.inputs.add(file)
+    this.active.add(file.path)
+    scope.set(
+      'BASH_SOURCE',
+      isSibling ? `${HERE}/${fileNameOfPath(file.path)}` : `${ROOT}/${file.path.slice(rootOf(run.paths.files).length)}`,
+    )
+    this.runScript(parseScriptFile(file))
+    scope.set('BASH_SOURCE', outer)
+    this.active.delete(file.path)
+  }
+
+  private call(name: string, words: readonly string[] | undefined): undefined {
+    const { scope, script, locals } = this
+    const callee = this.functions.get(name)
+    if (!callee) return
+    const saved = new Map([['@', scope.items('@')]])
+    this.locals = saved
+    this.script = callee.script
+    this.active.add(name)
+    scope.set('@', words)
+    this.runNode(callee.body)
+    for (const [local, items] of saved) scope.set(local, items)
+    this.active.delete(name)
+    this.locals = locals
+    this.script = script
+    if (this.jump !== 'exit') this.jump = undefined
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * Unknown values in the words of a command. Each is a marker without spaces or quotes, so it survives make's expansion,
+ * the shell's parser and word splitting. A job is evaluated again for each value that a marker can have.
+ */
+
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+
+/** Values of variables and arms of branches that one evaluation assumes. */
+export type Choices = Readonly<Record<string, string>>
+
+/** The ways to decide something unknown. An exhaustive split, such as a matrix, is made wherever its value is used. */
+export interface Split {
+  options: readonly { label: string; choices: Choices }[]
+  isEager?: boolean | undefined
+}
+
+export interface UnknownValue {
+  /** Equal keys have equal values. */
+  key: string
+  /** It is printed, so it contains no value. */
+  title: string
+  /** The default, as in ${X:-default}. */
+  fallback?: string | undefined
+  /** The values that different branches assign. */
+  branches?: readonly string[] | undefined
+  split?: Split | undefined
+}
+
+/** Absolute paths start with one of these: the repository's root, the file's folder, or the folder where it is run. */
+export const ROOT = '/\ue012'
+export const HERE = '/\ue013'
+export const START = '/\ue014'
+
+export const MARKER = /\ue010\d+\ue011/g
+const MAX_TEXT_LENGTH = 20_000
+const MAX_DEPTH = 120
+
+export const isKnown = (text: string): boolean => !text.includes('\ue010')
+export const toPlaceholders = (text: string): string => text.replace(MARKER, PLACEHOLDER)
+export const splitWords = (text: string): string[] => text.split(/\s+/).filter(word => word !== '')
+
+/** Limits the work for one file. */
+export class Budget {
+  private steps: number
+  private depth = 0
+
+  constructor(textLength: number) {
+    this.steps = 200_000 + 30 * textLength
+  }
+
+  spend(steps: number): void {
+    this.steps -= steps
+    if (this.steps < 0) throw new RangeError('too many steps')
+  }
+
+  nest<T>(work: () => T): T {
+    this.spend(1)
+    if (this.depth > MAX_DEPTH) throw new RangeError('nested too deeply')
+    this.depth++
+    try {
+      return work()
+    } finally {
+      this.depth--
+    }
+  }
+}
+
+export class Symbols {
+  readonly choices: Choices
+  readonly budget: Budget
+  private readonly values = new Map<string, UnknownValue>()
+  private readonly markers = new Map<string, string>()
+
+  constructor(choices: Choices, budget: Budget) {
+    this.choices = choices
+    this.budget = budget
+  }
+
+  chosen(key: string): string | undefined {
+    return Object.hasOwn(this.choices, key) ? this.choices[key] : undefined
+  }
+
+  /** Returns the chosen value, or else a marker. */
+  create(value: UnknownValue): string {
+    const identity = JSON.stringify([value.key, value.title, value.fallback, value.split?.options[0]])
+    this.budget.spend(identity.length / 64)
+    const known = this.chosen(value.key) ?? this.markers.get(identity)
+    if (known !== undefined) return known
+    const marker = `\ue010${this.values.size}\ue011`
+    this.values.set(marker, value)
+    this.markers.set(identity, marker)
+    return marker
+  }
+
+  variable(name: string, fallback?: string): string {
+    return this.create({ key: `$${name}`, title: `$${name}`, fallback })
+  }
+
+  /** The result of a command or an expression, whose source can contain a secret. */
+  computed(source: string, title = 'the output of a command'): string {
+    return this.create({ key: `(${this.describe(source)})`, title })
+  }
+
+  /** The unknown value, if the text is nothing else. */
+  sole(text: string): UnknownValue | undefined {
+    return this.values.get(text)
+  }
+
+  list(text: string): UnknownValue[] {
+    return (text.match(MARKER) ?? []).flatMap(marker => this.values.get(marker) ?? [])
+  }
+
+  /** Replaces markers with their defaults. */
+  withDefaults(text: string): string {
+    return text.replace(MARKER, marker => {
+      const fallback = this.values.get(marker)?.fallback
+      return fallback === undefined ? marker : this.limit(this.budget.nest(() => this.withDefaults(fallback)))
+    })
+  }
+
+  /** A text that does not depend on the numbers of the markers. */
+  describe(text: string): string {
+    return text.replace(MARKER, marker => `<${this.values.get(marker)?.key.slice(0, MAX_TEXT_LENGTH / 10)}>`)
+  }
+
+  /** Stops the growth of a variable that is doubled again and again. */
+  limit(text: string): string {
+    this.budget.spend(text.length / 64)
+    return text.length > MAX_TEXT_LENGTH ? this.computed('too long', 'a very long value') : text
+  }
+}
