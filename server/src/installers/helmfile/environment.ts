@@ -1,0 +1,137 @@
+/** Evaluates a helmfile and its child helmfiles for one environment. */
+
+import { distinctBy } from '../../base/distinct-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { attemptWithBudget, type Budget, RenderError } from '../../helm/model/failure.ts'
+import { toJson } from '../../helm/model/format.ts'
+import type { ChartFile, Origin } from '../../helm/model/types.ts'
+import { createDict, type Item, isDict } from '../../helm/model/value.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { Unknown } from '../installation.ts'
+import { findNamedCharts } from './charts.ts'
+import { isAbort } from './functions.ts'
+import { folderOf } from './lookup.ts'
+import { type EvaluatedRelease, readReleases } from './releases.ts'
+import {
+  attempt,
+  type Loader,
+  loadState,
+  NO_VALUES,
+  readStateValues,
+  type State,
+  type StateValues,
+  skipsMissingFiles,
+} from './state.ts'
+import { findValuesFiles } from './values-files.ts'
+import { dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
+
+export const DEFAULT_ENVIRONMENT = 'default'
+
+export interface Evaluation {
+  releases: EvaluatedRelease[]
+  unread: Unknown[]
+  /** A template stopped with `fail` or `required`. */
+  isAborted?: boolean
+}
+
+const join = (evaluations: readonly Evaluation[]): Evaluation => ({
+  releases: evaluations.flatMap(({ releases }) => releases),
+  unread: evaluations.flatMap(({ unread }) => unread),
+  isAborted: evaluations.some(({ isAborted }) => isAborted),
+})
+
+const lineStartsOfFile = memoizeByObject((file: ChartFile) => lineStartsOf(file.text()))
+
+const describePlace = ({ file, start }: Origin): string => `${file.path}:${lineAt(lineStartsOfFile(file), start) + 1}`
+
+/** Each chart that the texts name gets a release with unknown values, so that its defaults are not taken as the truth. */
+function toUnread(loader: Loader, origin: Origin, title: string, texts: readonly string[]): Evaluation {
+  const unknown = { title, text: texts.join('\n') }
+  const folders = new Set(texts.flatMap(text => findNamedCharts(loader, text)))
+  const releases = [...folders].map(
+    (folder): EvaluatedRelease => ({
+      release: {
+        origin,
+        chart: { type: 'local', folder },
+        name: undefined,
+        namespace: undefined,
+        values: [],
+        unknown: [unknown],
+      },
+      sources: [],
+    }),
+  )
+  return { releases, unread: [unknown] }
+}
+
+function toFailure(loader: Loader, file: ChartFile, error: RenderError, inputs: Iterable<ChartFile>): Evaluation {
+  const origin = error.origin ?? { file, start: 0, end: 0 }
+  const title = `${error.origin ? describePlace(origin) : file.path}, which cannot be evaluated`
+  const texts = [...new Set([file, ...inputs])].map(input => input.text())
+  return { ...toUnread({ ...loader, folder: folderOf(file.path) }, origin, title, texts), isAborted: isAbort(error) }
+}
+
+/** One of the selectors has to match, and each is a list such as "tier=web,name!=db". An unknown label can match. */
+function isSelected({ labels }: EvaluatedRelease, selectors: readonly string[]): boolean {
+  const matches = (term: string) => {
+    const [key = '', operator, wanted] = term.split(/(!?=)/)
+    const label = labels?.get(key) ?? ''
+    return !labels || hasPlaceholder(term + label) || (label === wanted) === (operator === '=')
+  }
+  return selectors.length === 0 || selectors.some(selector => selector.split(',').every(matches))
+}
+
+function evaluateChild(loader: Loader, parent: ChartFile, { spec, values }: State, item: Item): Evaluation {
+  const child = isDict(item.value) ? item.value : createDict({ path: item.value })
+  const path = textAt(child, 'path')
+  const files = findValuesFiles(loader, path, skipsMissingFiles(spec) || path.includes('*'))
+  if (!Array.isArray(files)) {
+    const origin = locateItem(item) ?? { file: parent, start: 0, end: 0 }
+    return toUnread(loader, origin, `the helmfile that ${describePlace(origin)} includes`, [toJson(item.value)])
+  }
+  const given = readStateValues(loader, itemsAt(child, 'values'), values, skipsMissingFiles(spec))
+  const inherited = { ...NO_VALUES, overrides: given.values, unknown: [...values.unknown, ...given.unknown] }
+  const evaluation = join(files.map(file => (file === parent ? join([]) : evaluateHelmfile(loader, file, inherited))))
+  const selectors = itemsAt(child, 'selectors').map(textOf)
+  return { ...evaluation, releases: evaluation.releases.filter(release => isSelected(release, selectors)) }
+}
+
+function evaluateHelmfile(parent: Loader, file: ChartFile, inherited: StateValues): Evaluation {
+  const loader = { ...parent, folder: folderOf(file.path), inputs: new Set<ChartFile>() }
+  try {
+    const evaluation = attempt(() => {
+      const state = loadState(loader, file, inherited)
+      // helmfile skips a file that does not declare the environment.
+      const isDeclared = dictAt(state.spec, 'environments').has(loader.environment)
+      if (!isDeclared && loader.environment !== DEFAULT_ENVIRONMENT) return join([])
+      const forChildren = { ...loader, parents: [...loader.parents, file] }
+      const children = itemsAt(state.spec, 'helmfiles').map(item => evaluateChild(forChildren, file, state, item))
+      return join([...children, { releases: readReleases(loader, file, state), unread: [] }])
+    })
+    return evaluation instanceof RenderError ? toFailure(loader, file, evaluation, loader.inputs) : evaluation
+  } finally {
+    for (const input of loader.inputs) parent.inputs.add(input)
+  }
+}
+
+export const evaluateHelmfiles = (loader: Loader, files: readonly ChartFile[]): Evaluation =>
+  join(files.map(file => evaluateHelmfile(loader, file, NO_VALUES)))
+
+/** The result for an environment that exceeds a limit. `budget` only pays for finding the charts that its files name. */
+export function toLimitFailure(loader: Loader, file: ChartFile, error: RenderError, budget: Budget): Evaluation {
+  const failure = attemptWithBudget(budget, () => toFailure(loader, file, error, loader.inputs))
+  if (!(failure instanceof RenderError)) return failure
+  return { releases: [], unread: [{ title: `${file.path}, which cannot be evaluated`, text: file.text() }] }
+}
+
+/** The declared environments. "default" always exists, but is rarely used if there are others. */
+export function listEnvironments(loader: Loader, files: readonly ChartFile[], budget: Budget): string[] {
+  const names = files.flatMap(file => {
+    const lenient = { ...loader, folder: folderOf(file.path), isLenient: true, hasUnknownValues: true }
+    const state = attemptWithBudget(budget, () => loadState(lenient, file, NO_VALUES))
+    return state instanceof RenderError ? [] : [...dictAt(state.spec, 'environments').keys()]
+  })
+  const known = distinctBy(names, name => name).filter(name => !hasPlaceholder(name))
+  return known.length > 0 ? known : [DEFAULT_ENVIRONMENT]
+}

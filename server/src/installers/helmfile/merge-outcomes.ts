@@ -1,0 +1,61 @@
+/** Combines the evaluations of a helmfile whose conditions depend on unknown values. */
+
+import { distinctBy } from '../../base/distinct-by.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { Unknown } from '../installation.ts'
+import type { Evaluation } from './environment.ts'
+import { formatKeys, listDifferences } from './outcomes.ts'
+import { mergeSources } from './release-values.ts'
+import type { EvaluatedRelease } from './releases.ts'
+
+export const distinctUnknowns = (unknowns: readonly Unknown[]): Unknown[] =>
+  distinctBy(unknowns, ({ title, keys }) => `${title}\n${keys}`)
+
+/** The same release has the same key in each outcome. A number tells apart those that one loop prints with unknown names. */
+function addKeys(releases: readonly EvaluatedRelease[]) {
+  const groups = groupBy(releases, ({ release: { origin, name } }) => `${origin.file.path} ${name ?? origin.start}`)
+  return [...groups].flatMap(([key, group]) => group.map((evaluated, i) => ({ ...evaluated, key: `${key} ${i}` })))
+}
+
+function mergeVariants(
+  first: EvaluatedRelease,
+  variants: readonly EvaluatedRelease[],
+  isInAll: boolean,
+): EvaluatedRelease {
+  const releases = variants.map(({ release }) => release)
+  const { origin, namespace } = first.release
+  const isUniform = new Set(releases.map(({ chart, isDisabled }) => JSON.stringify([chart, isDisabled]))).size === 1
+  const values = mergeSources(first.sources)
+  const paths =
+    isInAll && isUniform ? variants.flatMap(({ sources }) => listDifferences(values, mergeSources(sources))) : [[]]
+  const condition = {
+    title: `an unknown condition in ${origin.file.path}`,
+    text: origin.file.text(),
+    keys: formatKeys(paths),
+  }
+  const release = {
+    ...first.release,
+    namespace: releases.every(variant => variant.namespace === namespace) ? namespace : undefined,
+    isDisabled: isInAll && releases.every(({ isDisabled }) => isDisabled),
+    unknown: [...releases.flatMap(({ unknown }) => unknown), ...(paths.length > 0 ? [condition] : [])],
+  }
+  return { ...first, release }
+}
+
+export function mergeOutcomes({ outcomes, isComplete }: { outcomes: Evaluation[]; isComplete: boolean }): Evaluation {
+  const possible = outcomes.some(({ isAborted }) => !isAborted)
+    ? outcomes.filter(({ isAborted }) => !isAborted)
+    : outcomes
+  if (possible[0] && possible.length === 1 && isComplete) return possible[0]
+  const byKey = groupBy(
+    possible.flatMap(({ releases }) => addKeys(releases)),
+    ({ key }) => key,
+  )
+  // A release with another chart in each outcome is listed with each of them.
+  const releases = [...byKey.values()].flatMap(variants =>
+    distinctBy(variants, ({ release }) => JSON.stringify(release.chart)).map(first =>
+      mergeVariants(first, variants, isComplete && variants.length === possible.length),
+    ),
+  )
+  return { releases, unread: possible.flatMap(({ unread }) => unread) }
+}

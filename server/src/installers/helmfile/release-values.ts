@@ -1,0 +1,111 @@
+/** Reads the values of a release, in helmfile's order: valuesTemplate, values, secrets, set and setString. */
+
+import { RenderError } from '../../helm/model/failure.ts'
+import { applySetArgument, readHelmValues } from '../../helm/model/read-values.ts'
+import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
+import { copyDict, type Dict, type Item, isDict } from '../../helm/model/value.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { SOPS_FIELD } from '../../yaml/sops.ts'
+import type { Unknown } from '../installation.ts'
+import { isAbort } from './functions.ts'
+import { exploreOutcomes, formatKeys, listDifferences, listOpenMaps } from './outcomes.ts'
+import { readInput, renderFile, type Scope } from './render.ts'
+import { attempt, mergeWithinBudget } from './state.ts'
+import { dropDefaults, hasSecretReference } from './unknown-values.ts'
+import { findValuesFiles, isTemplateFile } from './values-files.ts'
+import { asDict, itemsAt, readChartValuesFile, textAt, textOf, toLayer } from './yaml-values.ts'
+
+/** What one item of a release adds. */
+export interface ValuesSource {
+  layer?: ValuesLayer
+  /** The content of `layer`, unless that is an argument of --set. */
+  values?: Dict
+  unknown?: Unknown
+  editableFile?: string
+}
+
+const failed = (file: ChartFile): ValuesSource => ({
+  unknown: { title: `${file.path}, which cannot be evaluated`, text: file.text() },
+})
+
+function readInline(values: Dict, title: string, text: string, differences: (readonly string[])[] = []): ValuesSource {
+  const paths = [...differences, ...listOpenMaps(values)]
+  return {
+    layer: toLayer(values),
+    values,
+    ...(paths.length > 0 && { unknown: { title, text, keys: formatKeys(paths) } }),
+  }
+}
+
+function readTemplate(scope: Scope, file: ChartFile, data: Dict): ValuesSource {
+  const { outcomes, isComplete } = exploreOutcomes(decide =>
+    attempt(() => {
+      const rendered = renderFile({ ...scope, decide }, file, data)
+      return readHelmValues(rendered.text, rendered)
+    }),
+  )
+  const [first, ...others] = outcomes.filter(isDict)
+  if (!first) return failed(file)
+  const isKnown = isComplete && outcomes.every(outcome => isDict(outcome) || isAbort(outcome))
+  const differences = isKnown ? others.flatMap(outcome => listDifferences(first, outcome)) : [[]]
+  return readInline(first, `an unknown value in ${file.path}`, file.text(), differences)
+}
+
+function readFile(scope: Scope, file: ChartFile, data: Dict, isSecret: boolean): ValuesSource {
+  if (isTemplateFile(file)) return readTemplate(scope, file, data)
+  const values = attempt(() => readChartValuesFile(file))
+  if (values instanceof RenderError || hasSecretReference(file.text())) scope.inputs.add(file)
+  if (values instanceof RenderError) return failed(file)
+  const isEditable = !isSecret && !values.has(SOPS_FIELD) && /\.ya?ml$/.test(file.path)
+  const layer = hasSecretReference(file.text()) ? toLayer(values) : { file }
+  return { layer, values, ...(isEditable && { editableFile: file.path }) }
+}
+
+/** helmfile does not escape backslashes, so that a name can have "\.". */
+const escapeArgument = (text: string): string => dropDefaults(text).replace(/[{},]/g, '\\$&')
+
+function readSetFile(scope: Scope, path: string): string {
+  const file = scope.lookup.fileAt(scope.lookup.join(scope.folder, path))
+  return file && file.unreadReason === undefined ? readInput(scope, file).replace(/[{},\\]/g, '\\$&') : PLACEHOLDER
+}
+
+function readSet(scope: Scope, item: Item, isString: boolean): ValuesSource {
+  const entry = asDict(item.value)
+  const [name, value, file] = [textAt(entry, 'name'), textAt(entry, 'value'), textAt(entry, 'file')]
+  if (name === '' || hasPlaceholder(name)) return { unknown: { title: 'an unknown item of "set"', text: name + value } }
+  const assign = (text: string, isText = isString) => ({
+    layer: { set: `${escapeArgument(name)}=${text}`, isString: isText },
+  })
+  if (value !== '') return assign(escapeArgument(value))
+  if (file !== '') return assign(readSetFile(scope, file), true)
+  if (hasPlaceholder(textAt(entry, 'values')) && !Array.isArray(entry.get('values')?.value)) return assign(PLACEHOLDER)
+  const list = itemsAt(entry, 'values').map(element => escapeArgument(textOf(element)))
+  return list.length > 0 ? assign(`{${list.join(',')}}`) : {}
+}
+
+export function readReleaseValues(scope: Scope, release: Dict, data: Dict, skipsMissing: boolean): ValuesSource[] {
+  const readItems = (key: string) =>
+    itemsAt(release, key).flatMap((item): ValuesSource | ValuesSource[] => {
+      if (item.value === null) return []
+      if (isDict(item.value)) return readInline(item.value, 'an unknown key in inline values', '')
+      const files = findValuesFiles(scope, textOf(item), skipsMissing)
+      return Array.isArray(files)
+        ? files.map(file => readFile(scope, file, data, key === 'secrets'))
+        : { unknown: files }
+    })
+  const readSets = (key: string) => itemsAt(release, key).map(item => readSet(scope, item, key === 'setString'))
+  return [
+    ...['valuesTemplate', 'values', 'secrets'].flatMap(readItems),
+    ...['setTemplate', 'set', 'setString'].flatMap(readSets),
+  ]
+}
+
+/** The values that Helm gets. */
+export function mergeSources(sources: readonly ValuesSource[]): Dict {
+  const merged = copyDict(
+    sources.flatMap(({ values }) => (values ? [values] : [])).reduce(mergeWithinBudget, new Map()),
+  )
+  for (const { layer } of sources)
+    if (layer && 'set' in layer) attempt(() => applySetArgument(merged, layer.set, layer.isString === true))
+  return merged
+}

@@ -1,0 +1,114 @@
+/** Converts the items of "releases" to the model of installations. */
+
+import { failRendering, spendSteps } from '../../helm/model/failure.ts'
+import { toJson } from '../../helm/model/format.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import { type Dict, helmValueAt, type Item, isDict, isTruthy } from '../../helm/model/value.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { InstalledRelease, Unknown } from '../installation.ts'
+import { readRepositories, resolveChart } from './charts.ts'
+import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'
+import { readReleaseValues, type ValuesSource } from './release-values.ts'
+import type { Scope } from './render.ts'
+import { createData, type State, skipsMissingFiles, withValues } from './state.ts'
+import { applyDefaults } from './unknown-values.ts'
+import { dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
+
+export interface EvaluatedRelease {
+  release: InstalledRelease
+  sources: readonly ValuesSource[]
+  /** What a selector can match. */
+  labels?: ReadonlyMap<string, string>
+}
+
+/** The fields that can change or add any object. */
+const PATCH_FIELDS = [
+  'strategicMergePatches',
+  'jsonPatches',
+  'transformers',
+  'postRenderer',
+  'forceNamespace',
+  'dependencies',
+]
+
+function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults: Dict): Unknown[] {
+  return PATCH_FIELDS.flatMap(field => {
+    const owner = field === 'postRenderer' && !release.has(field) ? defaults : release
+    const value = owner.get(field)?.value ?? null
+    if (!isTruthy(value)) return []
+    const paths = itemsAt(owner, field).flatMap(item => (typeof item.value === 'string' ? item.value : []))
+    const files = paths.flatMap(path => lookup.fileAt(lookup.join(folder, path)) ?? [])
+    for (const file of files) inputs.add(file)
+    return { title: `the release's ${field}`, text: [toJson(value), ...files.map(file => file.text())].join('\n') }
+  })
+}
+
+/** Undefined if the files do not decide it. */
+function isInstalled(release: Dict, data: Dict): boolean | undefined {
+  const installed = (textAt(release, 'installedTemplate') || textAt(release, 'installed') || 'true').trim()
+  const condition = textAt(release, 'condition')
+  const enabled = condition === '' || helmValueAt(data, ['Values', ...condition.split('.')])
+  if (enabled === false || /^(?:false|no|off|n)$/i.test(installed)) return false
+  return (enabled === true && /^(?:true|yes|on|y)$/i.test(installed)) || undefined
+}
+
+function readKnown(written: string): string | undefined {
+  const text = applyDefaults(written)
+  return text === '' || hasPlaceholder(text) ? undefined : text
+}
+
+interface ReleaseList extends State {
+  scope: Scope
+  file: ChartFile
+  data: Dict
+  repositories: ReadonlyMap<string, string>
+}
+
+function readRelease({ scope, file, data, spec, values, repositories }: ReleaseList, item: Item): EvaluatedRelease[] {
+  spendSteps(50)
+  if (!isDict(item.value) || [...item.value.keys()].some(hasPlaceholder)) failRendering('a release is unknown')
+  const fields = renderReleaseFields(scope, inheritTemplates(item.value, dictAt(spec, 'templates')), data, spec)
+  const defaults = dictAt(spec, 'helmDefaults')
+  const chart = resolveChart(scope, fields, repositories)
+  const patches = listPatches(scope, fields, defaults)
+  if (chart.type === 'local' && !scope.lookup.isChart(chart.folder) && patches.length === 0) return []
+  const sources = readReleaseValues(scope, fields, addReleaseData(data, fields, spec), skipsMissingFiles(fields, spec))
+  const installed = isInstalled(fields, data)
+  const switchText = ['installed', 'installedTemplate', 'condition'].map(key => textAt(fields, key)).join()
+  const release: InstalledRelease = {
+    origin: locateItem(item.value.get('name')) ?? locateItem(item) ?? { file, start: 0, end: 0 },
+    chart,
+    name: readKnown(textAt(fields, 'name')),
+    namespace: readKnown(textAt(spec, 'namespace') || textAt(fields, 'namespace')),
+    values: sources.flatMap(({ layer }) => layer ?? []),
+    unknown: [
+      ...values.unknown,
+      ...sources.flatMap(({ unknown }) => unknown ?? []),
+      ...patches,
+      ...(installed === undefined
+        ? [{ title: 'the unknown condition that installs the release', text: switchText }]
+        : []),
+    ],
+    // An unknown state value can enable it.
+    isDisabled: installed === false && values.unknown.length === 0,
+    skipCrds: (textAt(fields, 'skipCRDs') || textAt(defaults, 'skipCRDs')) === 'true',
+  }
+  const labels = new Map(
+    [...dictAt(spec, 'commonLabels'), ...dictAt(fields, 'labels')].map(([key, label]) => [key, textOf(label)]),
+  )
+  for (const key of ['name', 'namespace', 'chart'])
+    labels.set(key, applyDefaults(textAt(fields, key)).replace(/^.*\//s, ''))
+  return [{ release, sources, labels }]
+}
+
+export function readReleases(scope: Scope, file: ChartFile, state: State): EvaluatedRelease[] {
+  const data = createData(scope, state.values)
+  const list = {
+    ...state,
+    scope: withValues(scope, state.values),
+    file,
+    data,
+    repositories: readRepositories(state.spec),
+  }
+  return itemsAt(state.spec, 'releases').flatMap(item => (item.value === null ? [] : readRelease(list, item)))
+}

@@ -1,0 +1,143 @@
+/** Runs the templates of a helmfile, with the functions that need its files or its state. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import { defineFunction, type Functions, type Result, toPlainValue } from '../../helm/functions/signature.ts'
+import { failAtLimit, failRendering, spendSteps } from '../../helm/model/failure.ts'
+import { toSprigString } from '../../helm/model/format.ts'
+import { createTraced, isTraced, NOWHERE, sourceOfChartFile, type Traced } from '../../helm/model/trace.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import { copyDict, createDict, createStringList, type Dict, isDict, type Value } from '../../helm/model/value.ts'
+import { executeTemplate, type Template } from '../../helm/template/execute.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { type CompiledTemplate, compileTemplate, FUNCTION_PREFIX } from './compile.ts'
+import { followKeys, PURE_FUNCTIONS } from './functions.ts'
+import { type Lookup, nameOf } from './lookup.ts'
+import type { Decide } from './outcomes.ts'
+import { isWhollyUnknown } from './unknown-values.ts'
+
+/** The context in which a template runs. */
+export interface Scope {
+  lookup: Lookup
+  environment: string
+  /** Collects the files that were read. */
+  inputs: Set<ChartFile>
+  decide: Decide
+  /** Relative paths start here. */
+  folder: string
+  /** Some state values could not be read, so a missing key is unknown and not an error. */
+  hasUnknownValues: boolean
+}
+
+interface Run extends Scope {
+  definitions: ReadonlyMap<string, Template>
+  depth: number
+}
+
+/** Deeper calls of `include` and `tpl` are taken for endless recursion. */
+const MAX_DEPTH = 50
+
+export function readInput({ inputs }: Scope, file: ChartFile): string {
+  inputs.add(file)
+  return file.unreadReason === undefined ? file.text() : failRendering('the file is not read')
+}
+
+export const compileFile = memoizeByObject((file: ChartFile) =>
+  compileTemplate(file.text(), sourceOfChartFile(file), file.path),
+)
+
+/** helmfile loads the definitions of the files _*.tpl in the folder. */
+function findDefinition(run: Run, name: string): Template | undefined {
+  const local = run.definitions.get(name)
+  if (local) return local
+  const helpers = run.lookup.expand(run.lookup.join(run.folder, '_*.tpl'))
+  for (const file of helpers) readInput(run, file)
+  return helpers.map(file => compileFile(file).definitions.get(name)).findLast(Boolean)
+}
+
+function readField({ hasUnknownValues }: Run, receiver: Value, keys: readonly string[]): Value {
+  const value = followKeys(receiver, keys)
+  if (value !== undefined) return value
+  const isTopLevelTypo = isDict(receiver) && receiver.isStruct && !receiver.has(keys[0] ?? '')
+  return hasUnknownValues && !isTopLevelTypo ? PLACEHOLDER : failRendering('a key is missing')
+}
+
+function readFile(run: Run, path: string): Result {
+  const file = run.lookup.fileAt(run.lookup.join(run.folder, path))
+  if (!file || file.unreadReason !== undefined) return PLACEHOLDER
+  return createTraced(readInput(run, file), sourceOfChartFile(file))
+}
+
+function tpl(run: Run, input: Result, dot: Result): Result {
+  const text = toSprigString(toPlainValue(input))
+  spendSteps(text.length / 4)
+  const template = compileTemplate(text, isTraced(input) ? input : NOWHERE, text)
+  return execute({ ...run, definitions: new Map([...run.definitions, ...template.definitions]) }, template, dot)
+}
+
+function createFunctions(run: Run): Functions {
+  const { lookup, folder, decide } = run
+  const withPath = (read: (path: string, written: string) => Result) =>
+    defineFunction('s', path => (hasPlaceholder(path) ? PLACEHOLDER : read(lookup.join(folder, path), path)))
+  // A path outside of the repository can exist on the machine that runs helmfile.
+  const exists = (test: (path: string) => boolean) =>
+    withPath((path, written) => test(path) || (/^[/~]/.test(written) && PLACEHOLDER))
+  const branch = (whenTrue: Value, whenFalse: Value) =>
+    defineFunction('sr', (site, result) => {
+      if (!isWhollyUnknown(toPlainValue(result))) return result
+      return decide(site) ? whenTrue : whenFalse
+    })
+  return {
+    '.': defineFunction('as*', (receiver, keys) => readField(run, receiver, keys)),
+    if: branch(PLACEHOLDER, ''),
+    and: branch(PLACEHOLDER, false),
+    range: branch(createDict({ [PLACEHOLDER]: PLACEHOLDER }), null),
+    readFile: withPath((_, written) => readFile(run, written)),
+    isFile: exists(path => lookup.fileAt(path) !== undefined),
+    isDir: exists(path => lookup.isFolder(path)),
+    readDir: withPath((path, written) =>
+      createStringList(lookup.expand(lookup.join(path, '*')).map(file => lookup.join(written, nameOf(file.path)))),
+    ),
+    readDirEntries: withPath(path =>
+      lookup
+        .listChildren(path)
+        .map(child => ({ value: createDict({ Name: nameOf(child), IsDir: lookup.isFolder(child) }) })),
+    ),
+    tpl: defineFunction('rr', (text, dot) => tpl(run, text, dot)),
+    include: defineFunction('sr', (name, dot) =>
+      execute(run, findDefinition(run, name) ?? failRendering('a template is not defined'), dot),
+    ),
+  }
+}
+
+/** Finds functions on demand, because a complete table for each template would cost more than most templates do. */
+class FunctionTable extends Map<string, Functions[string]> {
+  private readonly ofRun: Functions
+
+  constructor(run: Run) {
+    super()
+    this.ofRun = createFunctions(run)
+  }
+
+  override get(prefixedName: string) {
+    const name = prefixedName.slice(FUNCTION_PREFIX.length)
+    return [this.ofRun, PURE_FUNCTIONS].find(functions => Object.hasOwn(functions, name))?.[name]
+  }
+}
+
+function execute(caller: Run, template: Template, dot: Result): Traced {
+  const run = { ...caller, depth: caller.depth + 1 }
+  if (run.depth > MAX_DEPTH) failAtLimit(`templates are nested more than ${MAX_DEPTH} times`)
+  spendSteps(20)
+  const find = (name: string) => findDefinition(run, name)
+  return executeTemplate(template, dot, { find, functions: new FunctionTable(run), depth: 0 })
+}
+
+export function renderTemplate(scope: Scope, template: CompiledTemplate, data: Dict): Traced {
+  const run = { ...scope, definitions: template.definitions, depth: 0 }
+  return execute(run, template, template.canChangeMaps ? copyDict(data) : data)
+}
+
+export function renderFile(scope: Scope, file: ChartFile, data: Dict): Traced {
+  readInput(scope, file)
+  return renderTemplate(scope, compileFile(file), data)
+}

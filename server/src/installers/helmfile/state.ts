@@ -1,0 +1,193 @@
+/** Evaluates the parts, bases and state values of one helmfile for one environment (pkg/app/desired_state_file_loader.go). */
+
+import { failAtLimit, failRendering, RenderError, spendSteps, toRenderError } from '../../helm/model/failure.ts'
+import { mergeValueLayers } from '../../helm/model/read-values.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import { copyDict, createStruct, type Dict, type Item, isDict, isList, type Value } from '../../helm/model/value.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { SOPS_FIELD } from '../../yaml/sops.ts'
+import type { Unknown } from '../installation.ts'
+import { type Part, splitParts } from './parts.ts'
+import { readInput, renderFile, renderTemplate, type Scope } from './render.ts'
+import { describePath, findValuesFiles, isTemplateFile } from './values-files.ts'
+import { dictAt, itemsAt, locateItem, readMap, readStateValuesFile, textAt, textOf } from './yaml-values.ts'
+
+/** In ascending precedence. */
+export interface StateValues {
+  /** From the top-level "values". */
+  defaults: Dict
+  ofEnvironment: Dict
+  /** From the item of "helmfiles" that includes this file. */
+  overrides: Dict
+  /** The sources that could not be read. */
+  unknown: readonly Unknown[]
+}
+
+export const NO_VALUES: StateValues = {
+  defaults: new Map(),
+  ofEnvironment: new Map(),
+  overrides: new Map(),
+  unknown: [],
+}
+
+export interface State {
+  /** The merged parts and bases. */
+  spec: Dict
+  values: StateValues
+}
+
+export interface Loader extends Scope {
+  /** The helmfiles and bases that include the current one. */
+  parents: readonly ChartFile[]
+  /** Set while only the names of the environments are needed. A part that fails is then skipped. */
+  isLenient?: boolean
+}
+
+/** Returns the error of `work`, unless it is one of Whichrule's limits. */
+export function attempt<T>(work: () => T): T | RenderError {
+  try {
+    return work()
+  } catch (thrown) {
+    const error = toRenderError(thrown)
+    if (error.kind === 'limit') throw error
+    return error
+  }
+}
+
+/** The dot of a template. It has a copy of the values, because a template can change maps, and parsed files are shared. */
+export function createData({ environment }: Scope, { defaults, ofEnvironment, overrides }: StateValues): Dict {
+  const environmentValues = copyDict(mergeValueLayers(ofEnvironment, overrides))
+  const Values = mergeValueLayers(copyDict(defaults), environmentValues)
+  const Environment = createStruct('Environment', { Name: environment, KubeContext: '', Values: environmentValues })
+  return createStruct('Data', { Environment, Values, StateValues: Values, Namespace: '' })
+}
+
+export const withValues = <S extends Scope>(scope: S, { unknown }: StateValues): S => ({
+  ...scope,
+  hasUnknownValues: scope.hasUnknownValues || unknown.length > 0,
+})
+
+/** Merges maps and appends lists, as helmfile does for bases and for "inherit". */
+export function mergeAppending(lower: Dict, upper: Dict): Dict {
+  spendSteps(lower.size + upper.size)
+  const merged = new Map(lower)
+  for (const [key, item] of upper) {
+    const old = lower.get(key)?.value
+    let value: Value = item.value
+    if (isDict(old) && isDict(value)) value = mergeAppending(old, value)
+    else if (isList(old) && isList(value)) value = [...old, ...value]
+    if (isList(value)) spendSteps(value.length / 4)
+    if (old === undefined || (value !== null && value !== '')) merged.set(key, { ...item, value })
+  }
+  return merged
+}
+
+function readValuesFile(scope: Scope, file: ChartFile, getData: () => Dict): Dict {
+  if (/\.hcl$/.test(file.path)) failRendering('HCL is not supported')
+  scope.inputs.add(file)
+  const rendered = isTemplateFile(file) ? renderFile(scope, file, getData()) : undefined
+  const values = rendered ? readMap(rendered.text, rendered) : readStateValuesFile(file)
+  if ([...values.keys()].some(hasPlaceholder)) failRendering('a key is unknown')
+  return new Map([...values].filter(([key]) => key !== SOPS_FIELD))
+}
+
+/** Merges a list of files and inline maps. Its templates see `known`, but not the earlier items of the list. */
+export function readStateValues(scope: Scope, items: readonly Item[], known: StateValues, skipsMissing: boolean) {
+  const unknown: Unknown[] = []
+  const layers = items.flatMap(item => {
+    if (isDict(item.value)) return [item.value]
+    const files = findValuesFiles(scope, textOf(item), skipsMissing)
+    if (!Array.isArray(files)) unknown.push(files)
+    return (Array.isArray(files) ? files : []).flatMap(file => {
+      const values = attempt(() => readValuesFile(withValues(scope, known), file, () => createData(scope, known)))
+      if (!(values instanceof RenderError)) return [values]
+      unknown.push({ title: `${describePath(file.path)}, which cannot be evaluated`, text: file.text() })
+      return []
+    })
+  })
+  return { values: layers.reduce(mergeWithinBudget, new Map()), unknown }
+}
+
+export function mergeWithinBudget(lower: Dict, upper: Dict): Dict {
+  spendSteps((lower.size + upper.size) / 4)
+  return mergeValueLayers(lower, upper)
+}
+
+export const skipsMissingFiles = (...owners: Dict[]): boolean =>
+  /^(?:Warn|Info|Debug)$/.test(owners.map(owner => textAt(owner, 'missingFileHandler')).find(Boolean) ?? '')
+
+function addValues(loader: Loader, spec: Dict, known: StateValues): StateValues {
+  const environment = dictAt(dictAt(spec, 'environments'), loader.environment)
+  const items = [...itemsAt(environment, 'values'), ...itemsAt(environment, 'secrets')]
+  const defaults = readStateValues(loader, itemsAt(spec, 'values'), known, skipsMissingFiles(spec))
+  const declared = readStateValues(loader, items, known, skipsMissingFiles(environment, spec))
+  return {
+    defaults: mergeWithinBudget(known.defaults, defaults.values),
+    ofEnvironment: mergeWithinBudget(known.ofEnvironment, declared.values),
+    overrides: known.overrides,
+    unknown: [...known.unknown, ...defaults.unknown, ...declared.unknown],
+  }
+}
+
+/** The paths in a base are relative to the file that includes it, so the folder stays the same. */
+function addBases(loader: Loader, spec: Dict, values: StateValues): Dict {
+  const bases = itemsAt(spec, 'bases').map(item => {
+    const file = loader.lookup.fileAt(loader.lookup.join(loader.folder, textOf(item)))
+    if (file) return loadState(loader, file, values).spec
+    if (loader.isLenient) return new Map()
+    throw new RenderError('a base is not in these files', 'failure', locateItem(item))
+  })
+  return [...bases, spec].reduce(mergeAppending)
+}
+
+function renderPart(loader: Loader, template: ReturnType<Part['template']>, values: StateValues): Dict {
+  if (template instanceof RenderError) throw template
+  const rendered = renderTemplate(withValues(loader, values), template, createData(loader, values))
+  return readMap(rendered.text, rendered)
+}
+
+function readHeader(loader: Loader, part: Part, values: StateValues): Dict {
+  const template = part.header()
+  const header = template && attempt(() => addBases(loader, renderPart(loader, template, values), values))
+  return isDict(header) ? header : new Map()
+}
+
+/**
+ * Version 1 only renders .gotmpl files, and only with the values of earlier parts. Version 0 renders each file, and also
+ * with the values of the same part. Both are in use, so the likelier one is tried first.
+ */
+function readPart(loader: Loader, file: ChartFile, part: Part, values: StateValues): Dict {
+  const asPlain = () => part.plain()
+  const asVersion1 = () => attempt(() => renderPart(loader, part.template(), values))
+  const asVersion0 = () =>
+    attempt(() => renderPart(loader, part.template(), addValues(loader, readHeader(loader, part, values), values)))
+  const isVersion1 = !/^environments:/m.test(part.text) || !/^releases:/m.test(part.text)
+  const ofTemplate = isVersion1 ? [asVersion1, asVersion0] : [asVersion0]
+  const ofText = isTemplateFile(file) ? ofTemplate : [asVersion0, asPlain]
+  const errors: RenderError[] = []
+  for (const read of part.text.includes('{{') ? ofText : [asPlain]) {
+    const result = read()
+    if (!(result instanceof RenderError)) return result
+    errors.push(result)
+  }
+  if (loader.isLenient) return readHeader(loader, part, values)
+  throw errors[0]
+}
+
+/** In a later part, these lists replace those of earlier parts. */
+const REPLACED_LISTS = ['releases', 'helmfiles']
+
+export function loadState(parent: Loader, file: ChartFile, inherited: StateValues): State {
+  if (parent.parents.includes(file)) failAtLimit('a helmfile includes itself')
+  const loader = { ...parent, parents: [...parent.parents, file] }
+  readInput(loader, file)
+  let state: State = { spec: new Map(), values: inherited }
+  for (const part of splitParts(file)) {
+    spendSteps(50 + loader.parents.length + part.text.length / 64)
+    const spec = addBases(loader, readPart(loader, file, part, state.values), state.values)
+    if ([...spec.keys()].some(hasPlaceholder) && !loader.isLenient) failRendering('a key is unknown')
+    for (const key of REPLACED_LISTS) if (itemsAt(spec, key).length > 0) state.spec.delete(key)
+    state = { spec: mergeAppending(state.spec, spec), values: addValues(loader, spec, state.values) }
+  }
+  return state
+}
