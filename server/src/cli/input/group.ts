@@ -134,7 +134,7 @@ function discoverTargetDefinitions(group: FileGroup, given: CheckOptions): Targe
     ...built
       .filter(isEnabled)
       .flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
-    ...charts.map(({ definition }) => definition),
+    ...charts.map(({ definition, installation, path }) => (installation ? { kustomize: path } : definition)),
   ]
 }
 

@@ -193,12 +193,11 @@ function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
     if (snapshotWithoutConfig.project().kustomizationAt(path)?.isComponent) return []
     return [{ source, title: formatTitle(path, snapshot), selection: { kustomize: pathToUri(path) } }]
   })
-  const chartOffers = charts.map(
-    ({ path }): TargetOffer => ({
-      source: 'chart',
-      title: formatTitle(path, snapshot),
-      selection: { helm: pathToUri(path) },
-    }),
-  )
+  const chartOffers = charts.map(({ path, installation }): TargetOffer => {
+    const title = formatTitle(path, snapshot)
+    return installation
+      ? { source: 'installation', title, selection: { kustomize: pathToUri(path) } }
+      : { source: 'chart', title, selection: { helm: pathToUri(path) } }
+  })
   return [...builtOffers, ...chartOffers]
 }

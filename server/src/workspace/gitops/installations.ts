@@ -1,5 +1,6 @@
 /** Turns what scripts, jobs and helmfiles install into targets. */
 
+import type { TargetDefinition } from '../../api/target.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
@@ -14,7 +15,7 @@ import {
   type InstallableChart,
 } from '../charts/chart-target.ts'
 import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
-import { joinPath } from '../files/paths.ts'
+import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.ts'
 import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
@@ -31,6 +32,13 @@ export interface Installations {
   openCharts: readonly InstallableChart[]
   /** The folders of the charts that another tool than the command `helm` installs or switches off. */
   managedFolders: ReadonlySet<string>
+}
+
+interface InstallationSettings extends TestDataSettings {
+  kubernetesVersion: string
+  /** If set, only the installations count that a definition names in `kustomize`, as the editor's selection does. */
+  targets?: readonly TargetDefinition[] | undefined
+  isIgnored?: ((uri: string) => boolean) | undefined
 }
 
 interface Context {
@@ -51,7 +59,7 @@ interface Resolved {
 
 export function* findInstallations(
   project: Project,
-  settings: TestDataSettings & { kubernetesVersion: string },
+  settings: InstallationSettings,
   reuse: Reuse,
 ): Task<Installations> {
   const installations = readInstallations(project, settings)
@@ -90,17 +98,28 @@ export function* findInstallations(
 }
 
 /** An installation for a test never replaces that for production, or the chart's defaults. */
-function readInstallations({ files, fileAt, charts }: Project, settings: TestDataSettings): Installation[] {
+function readInstallations(
+  { files, fileAt, charts, kustomizationAt }: Project,
+  settings: InstallationSettings,
+): Installation[] {
+  const { targets, isIgnored, repository = '' } = settings
+  const selected = targets
+    ?.flatMap(({ kustomize }) => (kustomize === undefined ? [] : folderPath(kustomize)))
+    .filter(path => !kustomizationAt(path))
+  if (selected?.length === 0) return []
   const view = {
     files: files.filter(({ path }) => !charts.isOfChart(path)),
     fileAt,
     chartFolders: charts.folders,
-    root: settings.repository ?? '',
+    root: repository,
     join: joinPath,
   }
-  return INSTALLER_READERS.flatMap(read => read(view)).filter(
-    ({ name, alternatives = name, createsCluster }) => !createsCluster && !isInstallerOfTest(alternatives, settings),
-  )
+  return INSTALLER_READERS.flatMap(read => read(view))
+    .filter(({ name }) => selected?.some(path => `${path}:`.startsWith(`${name}:`)) ?? true)
+    .filter(
+      ({ name, alternatives = name, createsCluster }) => !createsCluster && !isInstallerOfTest(alternatives, settings),
+    )
+    .filter(({ file }) => !isIgnored?.(fileAt(file.path)?.uri ?? ''))
 }
 
 function listFolders({ chart }: InstalledRelease): readonly string[] {
