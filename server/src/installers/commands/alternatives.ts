@@ -19,27 +19,31 @@ interface Variant {
   run: Run
 }
 
-const describeLayer = (layer: ValuesLayer): unknown =>
-  'file' in layer ? layer.file.path : 'root' in layer ? nodeToValue(layer.root) : layer
+function describeLayer(layer: ValuesLayer): unknown {
+  if ('file' in layer) return layer.file.path
+  return 'root' in layer ? nodeToValue(layer.root) : layer
+}
 
 const describeRelease = ({ chart, name, namespace, values, unknown }: InstalledRelease): string =>
   JSON.stringify([chart, name, namespace, values.map(describeLayer), unknown])
 
-const identifyChart = ({ release: { chart } }: ReadRelease): string =>
-  chart.type === 'remote' ? chart.name : chart.type === 'local' ? chart.folder : ''
+function identifyChart({ release: { chart } }: ReadRelease): string {
+  if (chart.type === 'unknown') return ''
+  return chart.type === 'remote' ? chart.name : chart.folder
+}
 
 /** The first branch that has only one of two commands. */
 function findFork(a: ReadRelease, b: ReadRelease): Split | undefined {
   const [first, second] = [a.call.guards, b.call.guards]
-  const own = first.find(({ fork, arm }, at) => fork.key !== second[at]?.fork.key || arm !== second[at]?.arm)
-  return (own ?? second[first.length])?.fork
+  const guard = first.find(({ fork, arm }, at) => fork.key !== second[at]?.fork.key || arm !== second[at]?.arm)
+  return (guard ?? second[first.length])?.fork
 }
 
 function findSplit(reads: readonly ReadRelease[]): Split | undefined {
   const installs = reads.filter(read => !read.reusesValues)
   for (const [first, ...others] of groupBy(installs, read => `${read.name} ${identifyChart(read)}`).values())
-    for (const other of others) {
-      const fork = first && describeRelease(first.release) !== describeRelease(other.release) && findFork(first, other)
+    for (const later of others) {
+      const fork = first && describeRelease(first.release) !== describeRelease(later.release) && findFork(first, later)
       if (fork) return fork
     }
   return reads.flatMap(({ call }) => call.guards).find(({ fork }) => fork.isEager)?.fork
@@ -92,8 +96,8 @@ function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], 
   }
   return Array.from({ length: count }, (_, at) => {
     const file = ways.find(({ length }) => length === count)?.[at]?.editableFile
-    const own = count > 1 ? [{ text: file ? toLabel(file) : `${at + 1}`, isKept: false }] : []
-    return { labels: [...labels, ...own], releases: ways.flatMap(way => way[at] ?? way.at(-1) ?? []), run }
+    const added = count > 1 ? [{ text: file ? toLabel(file) : `${at + 1}`, isKept: false }] : []
+    return { labels: [...labels, ...added], releases: ways.flatMap(way => way[at] ?? way.at(-1) ?? []), run }
   })
 }
 
@@ -123,9 +127,9 @@ function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbo
         )
       return
     }
-    const found = listVariants(reads, labels, run, room + 1)
-    room -= Math.max(found.length - 1, 0)
-    variants.push(...found)
+    const leaves = listVariants(reads, labels, run, room + 1)
+    room -= Math.max(leaves.length - 1, 0)
+    variants.push(...leaves)
   }
   visit({}, [])
   return [
@@ -135,10 +139,17 @@ function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbo
 
 function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile): Installation[] {
   const counts = new Map<string, number>()
+  const fileCounts = groupBy(
+    variants.flatMap(({ releases }) => releases),
+    release => release.editableFile,
+  )
   return variants.map(({ labels, releases, run }) => {
     const texts = labels.filter(({ isKept }) => isKept || variants.length > 1).map(({ text }) => text)
-    const named = [...new Set(texts.filter(text => text !== 'else' && text !== 'then'))]
-    const suffix = named.length > 0 ? named.join('-') : texts.at(-1)
+    const named = [...new Set(texts.filter(text => !/^(?:then|else|true)$/.test(text)))]
+    const ownFile = releases.find(
+      ({ editableFile }) => editableFile && fileCounts.get(editableFile)?.length === 1,
+    )?.editableFile
+    const suffix = named.join('-') || (texts.length > 0 && ownFile ? toLabel(ownFile) : texts.at(-1))
     const name = suffix === undefined ? job.name : `${job.name}@${suffix}`
     const count = (counts.get(name) ?? 0) + 1
     counts.set(name, count)
@@ -162,6 +173,7 @@ export function readJobs(jobs: readonly Job[], file: ChartFile, paths: Paths): I
     try {
       return toInstallations(job, explore(job, paths, symbolsFor), file)
     } catch (error) {
+      // The budget throws this error, and so does a stack overflow in the parser.
       if (!(error instanceof RangeError)) throw error
       const unread = [{ title: 'commands that are too complex to evaluate', text: file.text() }]
       return [{ name: job.name, tool: 'helm', file, inputs: [], releases: [], unread }]

@@ -75,7 +75,9 @@ export function parseArguments(words: readonly string[], symbols: Symbols): Argu
   // Helm accepts no further operands, so the others must be flags. Variables are the likeliest, and the last ones.
   const rank = (word: string): number => {
     const unknown = symbols.sole(word)
-    return !unknown ? 0 : /arg|flag|opt|extra|param|values|set/i.test(unknown.title) ? 3 : unknown.fallback ? 1 : 2
+    if (!unknown) return 0
+    if (/arg|flag|opt|extra|param|values|set/i.test(unknown.title)) return 3
+    return unknown.fallback ? 1 : 2
   }
   const kept = new Set(
     operands

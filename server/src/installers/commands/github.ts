@@ -42,7 +42,7 @@ function listRows(matrix: Node | undefined): Row[] {
   )
   if (!combined) return []
   const originals = combined.filter(
-    row => !excluded.some(other => [...other].every(([key, value]) => row.get(key) === value)),
+    row => !excluded.some(exclusion => [...exclusion].every(([key, value]) => row.get(key) === value)),
   )
   const fits = (row: Row, extra: Row): boolean => [...extra].every(([key, value]) => (row.get(key) ?? value) === value)
   return [
@@ -99,10 +99,10 @@ function runStep(step: Node, folder: string, file: ChartFile, context: Context, 
   if (code?.type !== 'scalar' || /pwsh|powershell|python|cmd/.test(textOf(childAt(step, 'shell')) ?? '')) return true
   const { offset } = parseJobFile(file)
   const changes = scope.isolate(() => {
-    const own = listEntries(childAt(step, 'env')).map(
+    const variables = listEntries(childAt(step, 'env')).map(
       ([name, value]) => [name, expand(textOf(value) ?? '', context)] as const,
     )
-    for (const [name, value] of own) for (const prefix of ['', 'step.']) scope.set(prefix + name, value)
+    for (const [name, value] of variables) for (const prefix of ['', 'step.']) scope.set(prefix + name, value)
     const path = expand(textOf(childAt(step, 'working-directory')) ?? folder, context)
     scope.set('PWD', toAbsolute(ROOT, path))
     new Shell(run, scope).runScript(

@@ -24,8 +24,11 @@ export function childAt(node: Node | undefined, ...keys: readonly string[]): Nod
   )
 }
 
+/** The keys are as written, because a variable named N is not a boolean. */
 export function listEntries(node: Node | undefined): [string, Node | undefined][] {
-  return node?.type === 'mapping' ? fieldsOf(node).all.map(({ key, value }) => [key, deref(value)]) : []
+  return node?.type === 'mapping'
+    ? fieldsOf(node).all.map(({ key, value, entry }) => [textOf(entry.key) ?? key, deref(value)])
+    : []
 }
 
 export const listItems = (node: Node | undefined): Node[] =>

@@ -71,7 +71,8 @@ function expandReference(reference: string, scope: Scope): string {
   const name = expandMake(reference, scope)
   if (!/^[\w.@*<^-]+$/.test(name)) return symbols.computed(name, 'an expression')
   const value = scope.get(name)
-  if (value === undefined) return symbols.variable(name)
+  // A variable that is declared without a value is meant to be passed by the caller.
+  if (value === undefined || (value === '' && !/^\d$/.test(name))) return symbols.variable(name)
   let text = ''
   scope.isolate(() => {
     // A variable that refers to itself is an error in make.
@@ -124,12 +125,8 @@ export function assignBuiltIns(path: string, scope: Scope): void {
 /** Evaluates the test of ifeq, ifneq, ifdef or ifndef. */
 export function testMake(test: string, scope: Scope): Condition {
   const [, not, kind, rest = ''] = /^if(n?)(eq|def)\s*(.*)$/s.exec(test) ?? []
-  const operands =
-    kind === 'def'
-      ? [`$(${rest})`, '']
-      : rest.startsWith('(')
-        ? splitArguments(rest.slice(1, -1))
-        : splitWords(rest.replace(/["']/g, ''))
+  const compared = rest.startsWith('(') ? splitArguments(rest.slice(1, -1)) : splitWords(rest.replace(/["']/g, ''))
+  const operands = kind === 'def' ? [`$(${rest})`, ''] : compared
   const [left = '', right = ''] = operands.map(operand =>
     expandMake(operand, scope)
       .trim()

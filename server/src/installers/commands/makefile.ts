@@ -73,8 +73,8 @@ function listPrerequisites(name: string, { targets }: Makefile): string[] {
   for (const next of names) {
     const { prerequisites = [], recipe = [] } = targets.get(next) ?? {}
     const called = recipe.flatMap(({ line }) => splitWords(/(?:\$[({]MAKE[)}]|\bmake) (.*)/.exec(line.text)?.[1] ?? ''))
-    for (const other of [...prerequisites, ...called])
-      if (targets.has(other) && names.size < MAX_PREREQUISITES) names.add(other)
+    for (const needed of [...prerequisites, ...called])
+      if (targets.has(needed) && names.size < MAX_PREREQUISITES) names.add(needed)
   }
   return [...names].slice(1)
 }
@@ -96,15 +96,15 @@ export function listMakeJobs(file: ChartFile, paths: Paths): Job[] {
       // Prerequisites inherit the target's variables. Otherwise, their releases belong to their own installations.
       const inherits = target.variables.length > 0 && run.calls.length === 0
       if (!inherits && run.calls.length === 0) return
-      const other = inherits ? run : { ...run, calls: [], written: new Map() }
+      const before = inherits ? run : { ...run, calls: [], written: new Map() }
       for (const needed of listPrerequisites(name, makefile)) {
         const prerequisite = makefile.targets.get(needed)
         scope.isolate(() => {
           for (const assignment of prerequisite?.variables ?? []) assignMake(assignment, scope)
-          if (prerequisite) runRecipe(needed, prerequisite, file, scope, other)
+          if (prerequisite) runRecipe(needed, prerequisite, file, scope, before)
         })
       }
-      run.createsCluster ||= other.createsCluster
+      run.createsCluster ||= before.createsCluster
     })
   }
   return [...makefile.targets].map(([name, target]) => ({

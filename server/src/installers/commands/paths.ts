@@ -36,7 +36,7 @@ export function createPaths(files: InstallerFiles, file: ChartFile, starts: read
     return joined === '.' ? '' : joined
   }
   const findFile = (path: string): ChartFile | undefined =>
-    starts.map(start => files.fileAt(resolve(path, start) ?? '')).find(found => found !== undefined)
+    starts.map(start => files.fileAt(resolve(path, start) ?? '')).find(candidate => candidate !== undefined)
   return { files, starts, resolve, findFile }
 }
 

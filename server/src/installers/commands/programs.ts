@@ -4,7 +4,8 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Paths } from './paths.ts'
 import type { Scope } from './scope.ts'
-import { type Symbols, splitWords } from './symbols.ts'
+import { isKnown, ROOT, type Symbols, splitWords } from './symbols.ts'
+import { dirname } from './words.ts'
 
 export interface HelmCall {
   /** The arguments, without "install" or "upgrade". */
@@ -52,7 +53,8 @@ export function nameProgram(word: string, symbols: Symbols): string {
 /** Removes wrappers such as "sudo -E" and "retry 3". Any other word before the program, as in "sudo echo", ends the search. */
 export function unwrap(command: readonly string[], symbols: Symbols, isFunction: (name: string) => boolean): string[] {
   const [first = '', ...rest] = command
-  const words = symbols.sole(first)?.fallback ? [...splitWords(symbols.withDefaults(first)), ...rest] : command
+  const words =
+    symbols.sole(first)?.fallback !== undefined ? [...splitWords(symbols.withDefaults(first)), ...rest] : command
   let at = 0
   const isWrapper = (word = ''): boolean => !isFunction(word) && WRAPPER.test(nameProgram(word, symbols))
   while (isWrapper(words[at]) && !/^-[vV]$/.test(words[at + 1] ?? ''))
@@ -84,4 +86,22 @@ export function addRepository(words: readonly string[], run: Run): void {
     .slice(0, at)
     .findLast((word, i) => !word.startsWith('-') && !/^--(?:username|password)$/.test(words[i - 1] ?? ''))
   if (at > 0 && name) run.repositories.set(run.symbols.withDefaults(name), run.symbols.withDefaults(words[at] ?? ''))
+}
+
+/** The output of the programs that scripts use to find their folders. */
+export function predictOutput(
+  program: string,
+  words: readonly string[],
+  toAbsolute: (path: string) => string,
+): string | undefined {
+  const [operand, second] = words.filter(word => !word.startsWith('-'))
+  if (program === 'pwd') return toAbsolute('.').replace(/\/\.$/, '')
+  if (program === 'git') return words.includes('--show-toplevel') ? ROOT : undefined
+  if (program === 'echo') return words[0]?.match(/^-[ne]+$/) ? undefined : words.join(' ')
+  if (operand === undefined || second !== undefined) return undefined
+  if (program === 'dirname' && operand.includes('/')) return dirname(operand)
+  if (program === 'dirname' && isKnown(operand)) return '.'
+  if (program === 'basename' && /(?:^|\/)\w[\w.-]*\/?$/.test(operand)) return fileNameOfPath(operand.replace(/\/$/, ''))
+  if ((program === 'which' || program === 'command') && operand.startsWith('helm')) return operand
+  return /^(?:realpath|g?readlink)$/.test(program) ? toAbsolute(operand) : undefined
 }

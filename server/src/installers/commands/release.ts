@@ -50,12 +50,12 @@ function splitByFiles(path: string, run: Run): Split | undefined {
   const { symbols } = run
   const [variable] = symbols.list(path)
   if (!variable || path.endsWith('\ue011')) return undefined
-  const found = new Set(matchFiles(run.paths.files, path).map(([value = '']) => value))
-  symbols.budget.spend(found.size)
+  const fitting = new Set(matchFiles(run.paths.files, path).map(([value = '']) => value))
+  symbols.budget.spend(fitting.size)
   const fallback = variable.fallback && symbols.withDefaults(variable.fallback)
-  const values = new Set([...(fallback && isKnown(fallback) ? [fallback] : []), ...[...found].sort()])
+  const values = new Set([...(fallback && isKnown(fallback) ? [fallback] : []), ...[...fitting].sort()])
   const options = [...values].map(value => ({ label: value, choices: { [variable.key]: value } }))
-  return found.size > 0 ? { options, isEager: true } : undefined
+  return fitting.size > 0 ? { options, isEager: true } : undefined
 }
 
 function splitByBranches(texts: readonly string[], symbols: Symbols): Split | undefined {
@@ -67,6 +67,11 @@ function splitByBranches(texts: readonly string[], symbols: Symbols): Split | un
     return { choices, label: /^(?:then|else|true|\d)$/.test(label) && /^[\w.-]+$/.test(value) ? value : label }
   })
   return { options }
+}
+
+function describeSource(text: string): string {
+  if (text === '-') return 'standard input'
+  return text.includes('://') ? 'a URL' : `the file ${fileNameOfPath(text).replace(/[\ue012-\ue014]/g, '.')}`
 }
 
 function readValues(flags: readonly Flag[], call: HelmCall, start: string, run: Run) {
@@ -86,8 +91,7 @@ function readValues(flags: readonly Flag[], call: HelmCall, start: string, run: 
       const file = path === undefined ? undefined : paths.files.fileAt(path)
       const isPlain = file && !file.unreadReason && !isEncrypted(file) && addedBy === undefined
       const isWritten = (run.written.get(absolute.replaceAll('/./', '/')) ?? call.writes) < call.writes
-      const title =
-        text === '-' ? 'standard input' : text.includes('://') ? 'a URL' : `the file ${fileNameOfPath(text)}`
+      const title = describeSource(text)
       if (isPlain) sources.push({ file })
       else if (file) run.inputs.add(file)
       if (!isPlain || isWritten)

@@ -1,6 +1,6 @@
 /** The variables of a shell or of make, and what is known about them after a branch with an unknown condition. */
 
-import { isKnown, type Split, type Symbols } from './symbols.ts'
+import { isKnown, MARKER, type Split, type Symbols } from './symbols.ts'
 
 /** The items of an array. Any other variable has one item. */
 type Value = readonly string[]
@@ -98,16 +98,26 @@ export class Scope {
         const changes = this.isolate(() => {
           continues = this.symbols.budget.nest(run)
         })
-        return continues ? [changes] : []
+        return continues ? [{ changes, arm }] : []
       } finally {
         this.guards = outer
       }
     })
-    for (const name of new Set(arms.flatMap(changes => [...changes.keys()]))) {
-      const values = arms.map(changes => (changes.has(name) ? changes.get(name) : this.items(name)))
+    for (const name of new Set(arms.flatMap(({ changes }) => [...changes.keys()]))) {
+      const values = arms.map(({ changes }) => (changes.has(name) ? changes.get(name) : this.items(name)))
       this.set(name, values.length === 1 ? values[0] : this.merge(name, values[0], values[1], condition))
     }
+    const implied = arms.length === 1 && !condition.isEager ? condition.options[arms[0]?.arm ?? 0]?.choices : undefined
+    for (const [key, value] of Object.entries(implied ?? {})) this.set(`=${key}`, value)
     return arms.length > 0
+  }
+
+  /** Replaces the variables that can only have one value here, because the script exits for any other. */
+  withImplied(text: string): string {
+    return text.replace(MARKER, marker => {
+      const value = this.get(`=${this.symbols.sole(marker)?.key}`)
+      return value !== undefined && isKnown(value) ? value : marker
+    })
   }
 
   private merge(name: string, a: Value | undefined, b: Value | undefined, fork: Fork): Value | undefined {
@@ -132,10 +142,10 @@ export class Scope {
   }
 
   /** A value that only an option of the script replaces is a default, and so is one that is assigned if none is set. */
-  private findDefault(name: string, passed: string, other: string, fork: Fork): string | undefined {
+  private findDefault(name: string, passed: string, assigned: string, fork: Fork): string | undefined {
     const value = this.symbols.sole(passed)
     const isOwn = value?.key === `$${name}`
-    if (isOwn && (value.fallback === other || fork.key === `if = <$${name}> `)) return other
-    return isArgument(value?.key) && !this.symbols.sole(other)?.branches ? other : undefined
+    if (isOwn && (value.fallback === assigned || fork.key === `if = <$${name}> `)) return assigned
+    return isArgument(value?.key) && !this.symbols.sole(assigned)?.branches ? assigned : undefined
   }
 }

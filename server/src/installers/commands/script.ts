@@ -19,9 +19,9 @@ export const parseScriptFile = memoizeByObject((file: ChartFile): Script => {
   const text = file.text().replaceAll('\r\n', '\n')
   const starts = once(() => [lineStartsOf(text), lineStartsOf(file.text())] as const)
   const toFileOffset = (offset: number): number => {
-    const [own, original] = starts()
-    const line = lineAt(own, offset)
-    return Math.min((original[line] ?? 0) + offset - (own[line] ?? 0), file.text().length)
+    const [parsed, original] = starts()
+    const line = lineAt(parsed, offset)
+    return Math.min((original[line] ?? 0) + offset - (parsed[line] ?? 0), file.text().length)
   }
   return {
     id: file.path,
@@ -43,9 +43,9 @@ export function parseEmbeddedScript(text: string, file: ChartFile, span: Span): 
   const written = file.text().slice(span.start, span.end)
   const verbs = once(() => [findVerbs(text), findVerbs(written)] as const)
   const locate = memoize((pos: number): Origin => {
-    const [own, original] = verbs()
-    const before = own[0] === undefined || own[0] >= pos ? 0 : lineAt(own, pos - 1) + 1
-    const verb = own.length === original.length ? original[before] : undefined
+    const [parsed, original] = verbs()
+    const before = parsed[0] === undefined || parsed[0] >= pos ? 0 : lineAt(parsed, pos - 1) + 1
+    const verb = parsed.length === original.length ? original[before] : undefined
     if (verb === undefined) return { file, start: span.start, end: span.end }
     const lineStart = written.lastIndexOf('\n', verb) + 1
     const line = /^([ \t]*)((?:.*\\\r?\n)*.*)/.exec(written.slice(lineStart))

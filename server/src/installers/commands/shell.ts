@@ -10,13 +10,14 @@ import {
   editsInPlace,
   findSubcommand,
   nameProgram,
+  predictOutput,
   type Run,
   unwrap,
 } from './programs.ts'
 import { type Condition, negate, type Scope } from './scope.ts'
 import { parseScriptFile, type Script } from './script.ts'
 import { HERE, isKnown, ROOT, splitWords } from './symbols.ts'
-import { dirname, expandText, expandWords } from './words.ts'
+import { expandText, expandWords } from './words.ts'
 
 type Node = Statement['command'] | CompoundList
 
@@ -34,6 +35,8 @@ export class Shell implements TestContext {
   private locals: Map<string, readonly string[] | undefined> | undefined
   private jump: 'exit' | 'return' | 'break' | 'continue' | undefined
   private output: string | undefined
+  /** Counts the branches that may have left a function or loop, so that the commands after them are not certain. */
+  private escapes = 0
   private shifted = 0
   private hasUnknownCommand = false
 
@@ -164,7 +167,11 @@ export class Shell implements TestContext {
   }
 
   private branch(condition: Condition, then: () => void, otherwise: () => void): void {
-    if (typeof condition === 'boolean') return condition ? then() : otherwise()
+    if (typeof condition === 'boolean') {
+      const arm = condition ? then : otherwise
+      arm()
+      return
+    }
     const jumps: Shell['jump'][] = []
     const toArm = (work: () => void) => () => {
       work()
@@ -175,6 +182,7 @@ export class Shell implements TestContext {
       return jump !== 'exit'
     }
     this.scope.branch(condition, toArm(then), toArm(otherwise))
+    if (jumps.some(jump => jump && jump !== 'exit')) this.escapes++
     this.jump = jumps.includes(undefined) ? undefined : (jumps.find(jump => jump !== 'exit') ?? 'exit')
     this.output = undefined
   }
@@ -236,9 +244,10 @@ export class Shell implements TestContext {
 
   /** Returns whether the loop continues. */
   private runLoopBody(body: CompoundList): boolean {
+    const { escapes } = this
     this.runList(body)
     const { jump } = this
-    if (jump === 'break' || jump === 'continue') this.jump = undefined
+    if (jump === 'break' || jump === 'continue' || this.escapes > escapes) this.jump = undefined
     return jump === undefined || jump === 'continue'
   }
 
@@ -273,8 +282,9 @@ export class Shell implements TestContext {
     const assignments = node.prefix.filter(item => item.type === 'Assignment')
     if (!node.name) {
       for (const assignment of assignments) this.assign(assignment)
+      const canFail = this.output === undefined && assignments.some(({ text }) => /\$\(|`/.test(text))
       this.output = undefined
-      return true
+      return !canFail || undefined
     }
     if (DECLARATIONS.includes(node.name.text)) return this.declare(node, /^[ldt]/.test(node.name.text))
     const words = [node.name, ...node.args].flatMap(word =>
@@ -317,8 +327,8 @@ export class Shell implements TestContext {
     if (createsCluster(program, words)) run.createsCluster = true
     if (editsInPlace(program, words)) for (const word of words) this.noteWrite(word)
     if (!isKnown(program)) this.hasUnknownCommand = true
-    this.output = this.print(program, words)
-    return this.runBuiltin(program, words) ?? (this.output === undefined ? undefined : program !== 'git' || undefined)
+    this.output = predictOutput(program, words, path => this.toAbsolute(path))
+    return this.runBuiltin(program, words)
   }
 
   private runHelm(words: readonly string[], node: Command): Condition | undefined {
@@ -327,34 +337,20 @@ export class Shell implements TestContext {
     if (words[at] === 'repo' && words[at + 1] === 'add') addRepository(words.slice(at + 2), run)
     if (this.script && (words[at] === 'install' || words[at] === 'upgrade'))
       run.calls.push({
-        words: words.toSpliced(at, 1),
+        words: words.filter((word, i) => i > at || (i < at && word !== 'secrets')).map(word => scope.withImplied(word)),
         folder: scope.get('PWD') ?? '',
         origin: this.script.locate(node),
         guards: scope.guards,
         namespace: scope.get('HELM_NAMESPACE'),
         writes: run.written.size,
       })
-    return /^(?:repo|dep\w*|lint|package)$/.test(words[at] ?? '') || undefined
-  }
-
-  /** The output of the programs that scripts use to find their folders. */
-  private print(program: string, words: readonly string[]): string | undefined {
-    const [operand, second] = words.filter(word => !word.startsWith('-'))
-    if (program === 'pwd') return this.scope.get('PWD')
-    if (program === 'git') return words.includes('--show-toplevel') ? ROOT : undefined
-    if (program === 'echo') return words[0]?.match(/^-[ne]+$/) ? undefined : words.join(' ')
-    if (operand === undefined || second !== undefined) return undefined
-    if (program === 'dirname') return operand.includes('/') ? dirname(operand) : isKnown(operand) ? '.' : undefined
-    if (program === 'basename')
-      return /(?:^|\/)\w[\w.-]*\/?$/.test(operand) ? fileNameOfPath(operand.replace(/\/$/, '')) : undefined
-    if (program === 'which' || program === 'command') return operand
-    return /^(?:realpath|g?readlink)$/.test(program) ? this.toAbsolute(operand) : undefined
+    return /^(?:add|update|build)$/.test(words[at + 1] ?? '') || undefined
   }
 
   private runBuiltin(program: string, words: readonly string[]): Condition | undefined {
     const { scope } = this
     if (program === '[' || program === 'test') return testWords(program === '[' ? words.slice(0, -1) : words, this)
-    if (program === 'true' || program === ':' || program === 'false') return program !== 'false'
+    if (/^(?:true|false|:|echo|pwd|set)$/.test(program)) return program !== 'false'
     if (program === 'exit' || program === 'return' || program === 'break' || program === 'continue') this.jump = program
     else if (program === 'cd' || program === 'pushd' || program === 'popd') this.changeFolder(program, words)
     else if (program === 'source' || program === '.') this.source(words[0] ?? '')
@@ -376,7 +372,8 @@ export class Shell implements TestContext {
     const current = scope.get('PWD') ?? ''
     const stack = scope.items('DIRSTACK') ?? []
     const target = words.find(word => !/^-./.test(word)) ?? '~'
-    const folder = program === 'popd' ? stack.at(-1) : target === '-' ? scope.get('OLDPWD') : this.toAbsolute(target)
+    const named = target === '-' ? scope.get('OLDPWD') : this.toAbsolute(target)
+    const folder = program === 'popd' ? stack.at(-1) : named
     if (program !== 'cd') scope.set('DIRSTACK', program === 'popd' ? stack.slice(0, -1) : [...stack, current])
     scope.set('OLDPWD', current)
     scope.set('PWD', folder ?? current)
@@ -408,11 +405,13 @@ export class Shell implements TestContext {
     this.script = callee.script
     this.active.add(name)
     scope.set('@', words)
+    const { escapes } = this
     this.runNode(callee.body)
+    if (this.escapes > escapes) this.output = undefined
     for (const [local, items] of saved) scope.set(local, items)
     this.active.delete(name)
     this.locals = locals
     this.script = script
-    if (this.jump !== 'exit') this.jump = undefined
+    if (this.jump !== 'exit' || this.escapes > escapes) this.jump = undefined
   }
 }

@@ -3,7 +3,7 @@
  * the shell's parser and word splitting. A job is evaluated again for each value that a marker can have.
  */
 
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
 
 /** Values of variables and arms of branches that one evaluation assumes. */
 export type Choices = Readonly<Record<string, string>>
@@ -36,7 +36,7 @@ const MAX_TEXT_LENGTH = 20_000
 const MAX_DEPTH = 120
 
 export const isKnown = (text: string): boolean => !text.includes('\ue010')
-export const toPlaceholders = (text: string): string => text.replace(MARKER, PLACEHOLDER)
+export const toPlaceholders = (text: string): string => collapsePlaceholders(text.replace(MARKER, PLACEHOLDER))
 export const splitWords = (text: string): string[] => text.split(/\s+/).filter(word => word !== '')
 
 /** Limits the work for one file. */

@@ -33,7 +33,8 @@ function applyOperation(part: ParameterExpansionPart, value: string, context: Wo
     /\/[\w.-]+$/.test(value)
   )
     return fileNameOfPath(value)
-  if (operation?.type === 'Remove' && operation.operand.text === '/') return value
+  if (operation?.type === 'Remove' && operation.operator === '%' && operation.operand.text === '/')
+    return value.replace(/\/$/, '')
   if (operation?.type !== 'Default') return undefined
   if (operation.operator.endsWith('?')) return value
   const isEmpty = value === '' && operation.operator.startsWith(':')
@@ -46,25 +47,23 @@ function applyOperation(part: ParameterExpansionPart, value: string, context: Wo
     return symbols.create({ key: `{${symbols.describe(operand)}|}`, title: unknown.title, branches: [operand, ''] })
   }
   const hasNoDefault = unknown && !unknown.fallback && !unknown.branches
-  const result = isEmpty ? operand : hasNoDefault ? symbols.create({ ...unknown, fallback: operand }) : value
+  const kept = hasNoDefault ? symbols.create({ ...unknown, fallback: operand }) : value
+  const result = isEmpty ? operand : kept
   if (operation.operator.endsWith('=')) context.scope.set(parameter, result)
   return result
+}
+
+function selectItems(items: readonly string[], index: string): string | undefined {
+  if (index === '@' || index === '*') return items.join(index === '@' ? BREAK : ' ')
+  // An unknown item can stand for several.
+  return index === '0' || items.every(isKnown) ? items[Number(index)] : undefined
 }
 
 function expandParameter(part: ParameterExpansionPart, context: WordContext): string {
   const items = context.read(part.parameter)
   const index = part.index?.text ?? (/^[@*]$/.test(part.parameter) ? part.parameter : '0')
-  const isUnknownArray = index !== '0' && /^\d/.test(index) && !items.every(isKnown)
-  const value =
-    index === '@'
-      ? items.join(BREAK)
-      : index === '*'
-        ? items.join(' ')
-        : isUnknownArray
-          ? undefined
-          : items[Number(index)]
-  const result =
-    value === undefined || part.prefix ? undefined : part.operation ? applyOperation(part, value, context) : value
+  const value = part.prefix ? undefined : selectItems(items, index)
+  const result = value !== undefined && part.operation ? applyOperation(part, value, context) : value
   return result ?? context.scope.symbols.computed(`${part.text} ${items.join(' ')}`, `$${part.parameter}`)
 }
 
@@ -84,8 +83,8 @@ function expandPart(part: WordPart, context: WordContext, isSplit: boolean): str
       return part.text.includes('@') ? text : QUOTED + text
     }
     case 'SimpleExpansion': {
-      const items = context.read(part.text.slice(1))
-      return split(part.text === '$@' ? items.join(BREAK) : part.text === '$*' ? items.join(' ') : (items[0] ?? ''))
+      const name = part.text.slice(1)
+      return split(selectItems(context.read(name), /^[@*]$/.test(name) ? name : '0') ?? '')
     }
     case 'ParameterExpansion':
       return split(symbols.budget.nest(() => expandParameter(part, context)))

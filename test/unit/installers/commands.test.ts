@@ -1,0 +1,234 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: The inputs are shell scripts and workflows.
+import { posix } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import type { ValuesLayer } from '../../../server/src/helm/model/types.ts'
+import { readHelmCommands } from '../../../server/src/installers/commands/read-commands.ts'
+import type { Installation, InstalledRelease } from '../../../server/src/installers/installation.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
+import { mutated } from '../../fuzz/mutators.ts'
+import { assertLinearGrowth } from '../../support/growth.ts'
+import { randomFrom } from '../../support/random.ts'
+
+const SCRIPT = 'ci/x.sh'
+const WORKFLOW = '.github/workflows/cd.yaml'
+const GITLAB = '.gitlab-ci.yml'
+const HELM = 'helm upgrade -i app charts/app'
+
+function read(path: string, text: string): Installation[] {
+  const texts = {
+    'charts/app/Chart.yaml': 'name: app',
+    'env/dev.yaml': '',
+    'env/prod.yaml': '',
+    'ci/lib.sh': 'NS=lib',
+    [path]: text,
+  }
+  const files = new Map(Object.entries(texts).map(([name, content]) => [name, { path: name, text: () => content }]))
+  return readHelmCommands({
+    files: [...files.values()],
+    fileAt: name => files.get(name),
+    chartFolders: new Set(['charts/app']),
+    root: '',
+    join: posix.join,
+  })
+}
+
+function formatLayer(layer: ValuesLayer): string {
+  if ('set' in layer) return (layer.isString ? 'string:' : '') + layer.set
+  return 'file' in layer ? layer.file.path : JSON.stringify(nodeToValue(layer.root))
+}
+
+function formatRelease({ name = '?', namespace = '?', chart, values, unknown }: InstalledRelease): string {
+  const charts = []
+  if (chart.type === 'remote') charts.push(`${chart.source?.repository}/${chart.name}:${chart.version}`)
+  if (chart.type === 'unknown') charts.push(`one of ${chart.folders}`)
+  return [
+    `${namespace}/${name}`,
+    ...charts,
+    ...values.map(formatLayer),
+    ...unknown.map(({ title, keys }) => `<${keys ?? title}>`),
+  ]
+    .join(' ')
+    .replaceAll(PLACEHOLDER, '?')
+}
+
+const format = (path: string, text: string): string[] =>
+  read(path, text).map(({ name, releases, createsCluster }) =>
+    `${name.slice(path.length)} ${createsCluster ? 'test ' : ''}${releases.map(formatRelease).join('; ')}`.trim(),
+  )
+
+const DEV_AND_PROD = ['@dev dev/app env/dev.yaml', '@prod prod/app env/prod.yaml']
+const inJob = (lines: string[]): string[] => lines.map(line => `@go${line}`)
+const job = (text: string): string => `jobs:\n  go:\n    ${text.replaceAll('\n', '\n    ')}\n`
+
+type Case = [title: string, text: string, expected: string[]]
+
+const CASES: Record<string, Case[]> = {
+  [SCRIPT]: [
+    [
+      'commands that install nothing',
+      `# ${HELM}\necho ${HELM}\ncat <<E\n${HELM}\nE\n${HELM} --dry-run\nhelm diff upgrade a charts/app\nsudo echo ${HELM}\nhelm install a ./none`,
+      [],
+    ],
+    ['wrappers and CRLF', 'H=helm3\r\nsudo -E retry 3 $H secrets upgrade app \\\r\n charts/app -n a\r\n', ['a/app']],
+    [
+      'precedence',
+      `${HELM} --set-literal l=a,b --set-file f=x --set-string s=1 --set a=1 --set-json 'j.k=[1]' -f env/dev.yaml`,
+      ['?/app env/dev.yaml {"j":{"k":[1]}} a=1 string:s=1 string:f=? string:l=a\\,b'],
+    ],
+    ['defaults', `NS=\${NS:-a}\n${HELM} -n $NS --set a=$NS,b=$(date)`, ['a/app a=?,b=?']],
+    [
+      'unknown sources',
+      `${HELM} $EXTRA "$@" -f "$V" -f gone.yaml --set $K=1 --post-renderer x`,
+      ['?/app <$V> <the file gone.yaml> <$K> <$@> <a post-renderer> <$EXTRA>'],
+    ],
+    ['a variable that picks a file', `${HELM} -n $1 -f env/$1.yaml`, DEV_AND_PROD],
+    ['the default file first', `E=\${E:-prod}\n${HELM} -n $E -f env/$E.yaml`, DEV_AND_PROD.toReversed()],
+    ['case', `case $1 in dev) F=dev;; prod) F=prod;; *) exit 1;; esac\n${HELM} -n $1 -f env/$F.yaml`, DEV_AND_PROD],
+    [
+      'commands in branches',
+      `if x; then ${HELM} -n dev -f env/dev.yaml; else ${HELM} -n prod -f env/prod.yaml; fi`,
+      DEV_AND_PROD,
+    ],
+    ['equal branches', `if helm status app; then ${HELM}; else helm install app charts/app; fi`, ['?/app']],
+    ['functions and loops', `go() { local n=$1; ${HELM} -n $n; }\nfor x in a b; do go $x; done`, ['a/app; b/app']],
+    [
+      'conditional flags',
+      `A=(--set a=1)\n[ -n "$X" ] && A+=(--set b.c=2 --wait)\nif y; then D=--debug; fi\n${HELM} "\${A[@]}" $D`,
+      ['?/app a=1 <b.c>'],
+    ],
+    [
+      'options of the script',
+      `N=a\nwhile x; do case $1 in -n) N=$2;; esac; done\n${HELM} -n $N --set n=$N`,
+      ['a/app n=?'],
+    ],
+    [
+      'an early return',
+      `f() { if x; then echo a; return; fi; echo b; }\ng() { x && return; exit 1; }\ng\n${HELM} -n $(f)`,
+      ['?/app'],
+    ],
+    [
+      'folders',
+      'cd "$(dirname "${BASH_SOURCE[0]}")"\n. ./lib.sh\npushd ../charts\nhelm install app app -n $NS -f "$(git rev-parse --show-toplevel)/env/dev.yaml"',
+      ['lib/app env/dev.yaml'],
+    ],
+    [
+      'remote charts',
+      'helm repo add r https://r.example\nhelm install a r/b --version 1\nhelm install c oci://o.example/d:2',
+      ['?/a https://r.example/b:1; ?/c oci://o.example/d:2'],
+    ],
+    [
+      'unknown charts',
+      'helm install a app-1.0.0.tgz\nhelm install b charts/$X',
+      ['?/a one of charts/app; ?/b one of charts/app'],
+    ],
+    [
+      '--reuse-values',
+      `${HELM} --set a=1\n${HELM} --reuse-values --set b=2\nx && ${HELM} --reuse-values --set c=3`,
+      ['?/app a=1 b=2 <c>'],
+    ],
+    [
+      'an edited file',
+      `sed -i s/a/b/ env/dev.yaml\n${HELM} -f env/dev.yaml`,
+      ['?/app env/dev.yaml <the file dev.yaml>'],
+    ],
+    ['a test cluster', `kind create cluster\n${HELM}`, ['test ?/app']],
+    ['growth and recursion', `A=aa\n${'A=$A$A\n'.repeat(60)}f() { f; }\nf\n${HELM} --set a=$A`, ['?/app a=?']],
+  ],
+  Makefile: [
+    [
+      'variables',
+      'HELM ?= helm\nN ?= a\nF = --set a=$(B)\nB := 1\nF += --set n=$(N)\ngo:\n\tcd env\n\t@$(HELM) install app charts/app \\\n\t  -n $(N) $(F) --set s=$(shell date)',
+      ['@go a/app a=1 n=? s=?'],
+    ],
+    ['target variables', `N = a\ngo: N = b\ngo: up\n\t${HELM} -n $(N)\nup:\n\tkind create cluster`, ['@go test b/app']],
+    ['an empty variable', `E =\ngo:\n\t${HELM} -n $(E) -f env/$(E).yaml`, inJob(DEV_AND_PROD)],
+    ['conditionals', `F = --wait\nifdef X\nF += --set a=1\nendif\ngo:\n\t${HELM} $(F)`, ['@go ?/app <a>']],
+    ['call', `define up\n\t${HELM} -n $(1)\nendef\ngo:\n\t$(call up,a)`, ['@go a/app']],
+  ],
+  [WORKFLOW]: [
+    [
+      'env',
+      `env: {A: a, B: a}\n${job('env: {B: b}\ndefaults: {run: {working-directory: charts}}\nsteps:\n- env: {C: c}\n  run: helm install $A ./app -n ${{ env.B }} --set c=$C,d=${{ github.sha }}')}`,
+      ['@go b/a c=c,d=?'],
+    ],
+    [
+      'a matrix',
+      job(
+        `strategy: {matrix: {e: [dev, prod], k: [1, 2]}}\nsteps:\n- run: ${HELM} -n \${{ matrix.e }} -f env/\${{ matrix.e }}.yaml`,
+      ),
+      inJob(DEV_AND_PROD),
+    ],
+    [
+      'inputs',
+      `on: {workflow_dispatch: {inputs: {ns: {default: a}}}}\n${job(`steps:\n- uses: helm/kind-action@v1\n- run: ${HELM} -n \${{ inputs.ns }}`)}`,
+      ['@go test a/app'],
+    ],
+    [
+      'GITHUB_ENV',
+      job(`env: {N: a}\nsteps:\n- run: echo "N=b" >> $GITHUB_ENV; cd env\n- run: ${HELM} -n $N`),
+      ['@go b/app'],
+    ],
+  ],
+  [GITLAB]: [
+    [
+      'extends',
+      `variables: {N: a}\n.base:\n  before_script: [cd charts]\n  script: &s\n  - helm install app ./app -n $N\ngo:\n  extends: .base\n  variables: {N: $M, M: b}\n  script: [*s]`,
+      ['@go b/app'],
+    ],
+    [
+      'a matrix',
+      `go:\n  parallel: {matrix: [{E: [dev, prod]}]}\n  script: ${HELM} -n $E -f env/$E.yaml`,
+      inJob(DEV_AND_PROD),
+    ],
+  ],
+}
+
+describe.each(Object.entries(CASES))('helm commands in %s', (path, cases) => {
+  it.each(cases)('reads %s', (_, text, expected) => expect(format(path, text)).toEqual(expected))
+
+  it('reads mutated texts without throwing', () => {
+    const random = randomFrom(196)
+    const pick = (): string => cases[random(cases.length)]?.[1] ?? ''
+    for (let round = 0; round < 400; round++) {
+      const text = mutated(pick(), random, pick())
+      for (const { origin, unknown } of read(path, text).flatMap(({ releases }) => releases)) {
+        expect(origin.start <= origin.end && origin.end <= text.length, text).toBe(true)
+        for (const { title } of unknown) expect(title, text).not.toContain('\ue010')
+      }
+    }
+  })
+})
+
+describe('helm commands', () => {
+  it.each([
+    [SCRIPT, `a\r\nb\r\n${HELM}\r\n`],
+    ['Makefile', `go:\n\ta\n\t${HELM}\n`],
+    [WORKFLOW, job(`steps:\n- run: |\n    apt install \${{ a.b }}\n    ${HELM}\n    b`)],
+  ])('locates the command in %s', (path, text) => {
+    const origin = read(path, text)[0]?.releases[0]?.origin
+    expect(text.slice(origin?.start, origin?.end)).toBe(HELM)
+  })
+
+  it('keeps the text of an unknown source if another flag changes', () => {
+    const readUnknown = (flags: string) => read(SCRIPT, `${HELM} ${flags} -f $V`)[0]?.releases[0]?.unknown
+    expect(readUnknown('--timeout $T')).toEqual(readUnknown(''))
+  })
+
+  it('limits the combinations', () => {
+    const installations = read(SCRIPT, HELM + [...'ABCDEFG'].map(name => ` -f env/$${name}.yaml`).join(''))
+    expect(installations.length).toBeLessThanOrEqual(32)
+    expect(new Set(installations.map(({ name }) => name)).size).toBe(installations.length)
+  })
+
+  it.each([
+    [SCRIPT, (at: number) => `if x; then N${at}=a; fi\n${HELM} -n n${at}\n`],
+    ['Makefile', (at: number) => `N${at} = a\ngo${at}:\n\t${HELM} -n $(N${at})\n`],
+  ])('takes linear time for %s', (path, write) => {
+    assertLinearGrowth(800, size =>
+      expect(
+        read(path, Array.from({ length: size }, (_, at) => write(at)).join('')).flatMap(({ releases }) => releases),
+      ).toHaveLength(size),
+    )
+  })
+})
