@@ -133,6 +133,7 @@ const CASES: Record<string, Case[]> = {
       ['?/app env/dev.yaml <the file dev.yaml>'],
     ],
     ['a test cluster', `kind create cluster\n${HELM}`, ['test ?/app']],
+    ['a Make target that creates a cluster', `make kind-up\n${HELM}`, ['test ?/app']],
     ['growth and recursion', `A=aa\n${'A=$A$A\n'.repeat(60)}f() { f; }\nf\n${HELM} --set a=$A`, ['?/app a=?']],
   ],
   Makefile: [

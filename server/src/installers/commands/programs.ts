@@ -62,10 +62,15 @@ export function unwrap(command: readonly string[], symbols: Symbols, isFunction:
   return words.slice(at)
 }
 
-export const createsCluster = (program: string, words: readonly string[]): boolean =>
-  program === 'minikube'
-    ? words.includes('start')
-    : (program === 'kind' || program === 'k3d') && words.includes('create') && words.includes('cluster')
+/** The usual names of Make targets that create a cluster. The Makefile is not read for a script or job. */
+const CLUSTER_TARGET =
+  /^(?:(?:kind|k3d|minikube)[-_](?:up|create|start)|(?:create|setup|start)[-_](?:kind|k3d|minikube))(?:[-_]cluster)?$/
+
+export function createsCluster(program: string, words: readonly string[]): boolean {
+  if (program === 'make') return words.some(word => CLUSTER_TARGET.test(word))
+  if (program === 'minikube') return words.includes('start')
+  return (program === 'kind' || program === 'k3d') && words.includes('create') && words.includes('cluster')
+}
 
 export const editsInPlace = (program: string, words: readonly string[]): boolean =>
   /^(?:g?sed|yq)$/.test(program) && words.some(word => /^(?:-[a-zE]?i|--in-?place)/.test(word))
