@@ -143,4 +143,4 @@ function listLeaves(name: string, root: Node | undefined): Leaf[] {
 }
 
 /** Error recovery reads a line without a colon as a key, but it can be a part of a password. */
-const lacksColon = ({ key, value }: Entry): boolean => value.start === key.end
+const lacksColon = ({ key, value }: Entry): boolean => value.start === key.end && key.end > key.start
