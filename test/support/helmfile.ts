@@ -1,12 +1,15 @@
 /** Repositories with helmfiles in memory. */
 
+import assert from 'node:assert/strict'
 import { runSync } from '../../server/src/base/task.ts'
 import { createRepositoryBudget } from '../../server/src/helm/model/repository-budget.ts'
 import type { ChartFile } from '../../server/src/helm/model/types.ts'
 import { loadHelmChart, renderChart } from '../../server/src/helm/render/chart.ts'
-import type { InstalledRelease, InstallerFiles } from '../../server/src/installers/installation.ts'
+import { readHelmfiles } from '../../server/src/installers/helmfile/read-helmfiles.ts'
+import type { Installation, InstalledRelease, InstallerFiles } from '../../server/src/installers/installation.ts'
 import { joinPath } from '../../server/src/workspace/files/paths.ts'
-import { chartYaml } from './helm/charts.ts'
+import { chartYaml, objectsIn } from './helm/charts.ts'
+import type { HelmfileCase } from './helmfile-cases.ts'
 
 /** The chart "shop" prints what it gets. */
 export const ECHO_CHART = {
@@ -36,4 +39,16 @@ export function renderEcho({ name = 'unknown', namespace = 'default', values }: 
   })
   const rendering = chart && runSync(renderChart(chart, { name, namespace, values, kubernetesVersion: '1.34' }))
   return rendering?.outputs.map(({ text }) => text) ?? []
+}
+
+export const readTexts = (texts: Record<string, string>): Installation[] =>
+  readHelmfiles(toInstallerFiles(toFiles({ ...texts, ...ECHO_CHART })))
+
+/** The objects of the enabled releases of a case's environment. */
+export function renderCase({ files, environment }: HelmfileCase): string[] {
+  const [root] = Object.keys(files)
+  const installation = readTexts(files).find(({ name }) => name === (environment ? `${root}@${environment}` : root))
+  assert.ok(installation)
+  assert.deepEqual([...installation.unread, ...installation.releases.flatMap(({ unknown }) => unknown)], [])
+  return objectsIn(installation.releases.filter(({ isDisabled }) => !isDisabled).flatMap(renderEcho))
 }

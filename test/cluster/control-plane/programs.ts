@@ -12,6 +12,7 @@ import { chosenMinor, DEFAULT_MINOR, releaseToInstall } from '../settings.ts'
 const PROGRAMS = {
   etcd: { conda: 'etcd=3.4' },
   helm: { conda: 'kubernetes-helm=4.2' },
+  helmfile: { conda: 'helmfile=1.5' },
   'kube-apiserver': { conda: 'kubernetes-server', versionArgs: ['--version'] },
   'kube-controller-manager': { conda: 'kubernetes-server', versionArgs: ['--version'] },
   kubectl: { conda: 'kubernetes-client', versionArgs: ['version', '--client', '--output=json'] },

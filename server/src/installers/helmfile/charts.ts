@@ -1,7 +1,7 @@
 /** Resolves the field "chart" of a release. */
 
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
-import { spendCharacters } from '../../helm/model/failure.ts'
+import { spendCharacters, spendSteps } from '../../helm/model/failure.ts'
 import type { Dict } from '../../helm/model/value.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { ChartReference } from '../installation.ts'
@@ -29,6 +29,12 @@ function findSource(chart: string, version: string, repositories: ReadonlyMap<st
   return parseRemoteChart(url, path.join('/'), version)
 }
 
+/** An OCI address can end with a tag or a digest. */
+function splitTag(chart: string): [address: string, tag: string] {
+  const tag = (chart.startsWith('oci://') && /[:@].*/s.exec(nameOf(chart))?.[0]) || ''
+  return [chart.slice(0, chart.length - tag.length), tag.slice(1)]
+}
+
 /** A local folder need not have a chart, because helmfile also installs plain manifests and kustomizations. */
 export function resolveChart(
   { lookup, folder }: Scope,
@@ -46,7 +52,7 @@ export function resolveChart(
         chart.startsWith(PLACEHOLDER) ? chart.replace(/^\ue000\/(?:\.\.\/)*/, PLACEHOLDER) : path,
       ),
     }
-  const [address = '', tag = ''] = chart.startsWith('oci://') ? chart.split(/[:@](?=[^/]*$)(.*)/) : [chart]
+  const [address, tag] = splitTag(chart)
   const version = applyDefaults(textAt(release, 'version')) || tag
   // A query can have a token, and the name is printed.
   const name = nameOf(address.replace(/\?.*/s, '').replace(/\/$/, ''))
@@ -58,6 +64,7 @@ export function findNamedCharts({ lookup, folder }: Scope, text: string): string
   spendCharacters(text.length)
   const paths = new Set(text.replace(/\{\{[^{}]*\}\}/g, PLACEHOLDER).match(/[\w./\ue000-]+/g))
   const quoted = text.match(/(?<=")[\w./-]+(?=")/g) ?? []
+  spendSteps(10 * (paths.size + quoted.length))
   return [...paths, ...quoted].flatMap(written => {
     const path = lookup.join(folder, written)
     if (!hasPlaceholder(written)) return lookup.isChart(path) ? path : []

@@ -97,14 +97,19 @@ function evaluateChild(loader: Loader, parent: ChartFile, { spec, values }: Stat
   return { ...evaluation, releases: evaluation.releases.filter(release => isSelected(release, selectors)) }
 }
 
+/** helmfile skips a file that does not declare the environment, unless it declares none and its parent passes values. */
+function isSkipped({ spec, values }: State, environment: string): boolean {
+  const declared = dictAt(spec, 'environments')
+  if (environment === DEFAULT_ENVIRONMENT || declared.has(environment)) return false
+  return declared.size > 0 || (values.overrides.size === 0 && values.unknown.length === 0)
+}
+
 function evaluateHelmfile(parent: Loader, file: ChartFile, inherited: StateValues): Evaluation {
   const loader = { ...parent, folder: folderOf(file.path), inputs: new Set<ChartFile>() }
   try {
     const evaluation = attempt(() => {
       const state = loadState(loader, file, inherited)
-      // helmfile skips a file that does not declare the environment.
-      const isDeclared = dictAt(state.spec, 'environments').has(loader.environment)
-      if (!isDeclared && loader.environment !== DEFAULT_ENVIRONMENT) return join([])
+      if (isSkipped(state, loader.environment)) return join([])
       const forChildren = { ...loader, parents: [...loader.parents, file] }
       const children = itemsAt(state.spec, 'helmfiles').map(item => evaluateChild(forChildren, file, state, item))
       return join([...children, { releases: readReleases(loader, file, state), unread: [] }])

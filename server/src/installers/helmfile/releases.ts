@@ -3,7 +3,7 @@
 import { failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import { type Dict, helmValueAt, type Item, isDict, isTruthy } from '../../helm/model/value.ts'
+import { type Dict, helmValueAt, type Item, isDict, isTruthy, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { InstalledRelease, Unknown } from '../installation.ts'
 import { readRepositories, resolveChart } from './charts.ts'
@@ -43,11 +43,18 @@ function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults:
   })
 }
 
+/** The value that "condition" names. Its last key may be missing, which disables the release. */
+function readCondition(condition: string, data: Dict): Value | undefined {
+  if (condition === '') return true
+  const keys = condition.split('.')
+  const parent = helmValueAt(data, ['Values', ...keys.slice(0, -1)])
+  return isDict(parent) && !hasPlaceholder(condition) ? (helmValueAt(parent, keys.slice(-1)) ?? false) : undefined
+}
+
 /** Undefined if the files do not decide it. */
 function isInstalled(release: Dict, data: Dict): boolean | undefined {
   const installed = (textAt(release, 'installedTemplate') || textAt(release, 'installed') || 'true').trim()
-  const condition = textAt(release, 'condition')
-  const enabled = condition === '' || helmValueAt(data, ['Values', ...condition.split('.')])
+  const enabled = readCondition(textAt(release, 'condition'), data)
   if (enabled === false || /^(?:false|no|off|n)$/i.test(installed)) return false
   return (enabled === true && /^(?:true|yes|on|y)$/i.test(installed)) || undefined
 }

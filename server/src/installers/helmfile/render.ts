@@ -1,6 +1,5 @@
 /** Runs the templates of a helmfile, with the functions that need its files or its state. */
 
-import { memoizeByObject } from '../../base/memoize.ts'
 import { defineFunction, type Functions, type Result, toPlainValue } from '../../helm/functions/signature.ts'
 import { failAtLimit, failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toSprigString } from '../../helm/model/format.ts'
@@ -11,9 +10,10 @@ import { executeTemplate, type Template } from '../../helm/template/execute.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { type CompiledTemplate, compileTemplate, FUNCTION_PREFIX } from './compile.ts'
 import { followKeys, PURE_FUNCTIONS } from './functions.ts'
-import { type Lookup, nameOf } from './lookup.ts'
+import { folderOf, type Lookup, nameOf } from './lookup.ts'
 import type { Decide } from './outcomes.ts'
 import { isWhollyUnknown } from './unknown-values.ts'
+import { parseOnce } from './yaml-values.ts'
 
 /** The context in which a template runs. */
 export interface Scope {
@@ -41,9 +41,7 @@ export function readInput({ inputs }: Scope, file: ChartFile): string {
   return file.unreadReason === undefined ? file.text() : failRendering('the file is not read')
 }
 
-export const compileFile = memoizeByObject((file: ChartFile) =>
-  compileTemplate(file.text(), sourceOfChartFile(file), file.path),
-)
+const compileFile = parseOnce(compileTemplate)
 
 /** helmfile loads the definitions of the files _*.tpl in the folder. */
 function findDefinition(run: Run, name: string): Template | undefined {
@@ -137,7 +135,8 @@ export function renderTemplate(scope: Scope, template: CompiledTemplate, data: D
   return execute(run, template, template.canChangeMaps ? copyDict(data) : data)
 }
 
+/** In a values template, relative paths start at its own folder. */
 export function renderFile(scope: Scope, file: ChartFile, data: Dict): Traced {
   readInput(scope, file)
-  return renderTemplate(scope, compileFile(file), data)
+  return renderTemplate({ ...scope, folder: folderOf(file.path) }, compileFile(file), data)
 }

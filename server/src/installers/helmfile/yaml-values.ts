@@ -1,16 +1,23 @@
 /** Converts between YAML and the values of templates. Each item keeps the place where it is written. */
 
 import { memoizeByObject } from '../../base/memoize.ts'
-import { attemptWithBudget, createBudgetForText, RenderError, spendSteps } from '../../helm/model/failure.ts'
+import {
+  attemptWithBudget,
+  createBudgetForText,
+  failRendering,
+  RenderError,
+  spendSteps,
+} from '../../helm/model/failure.ts'
 import { formatGoValue } from '../../helm/model/format.ts'
 import { mergeValueLayers, readHelmValues } from '../../helm/model/read-values.ts'
 import { type Source, sourceOfChartFile } from '../../helm/model/trace.ts'
 import type { ChartFile, Origin, ValuesLayer } from '../../helm/model/types.ts'
 import { type Dict, type Item, integerOfValue, isDict, isList, type Value } from '../../helm/model/value.ts'
-import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { deref } from '../../yaml/fields.ts'
 import { cutDocuments } from '../../yaml/parse/cut.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
+import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode, Span } from '../../yaml/tree.ts'
 import { dropDefaults, maskSecretReference } from './unknown-values.ts'
 
@@ -32,15 +39,26 @@ function readNode(written: Node, source: Source, offset: number, key?: Node): Wr
   if (!node) throw new RenderError('an alias has no anchor', 'failure', source.locate(place.value))
   if (node.type === 'scalar') return { value: readScalar(node), text: node.text, place }
   if (node.type === 'sequence') return { value: node.items.map(({ value }) => readNode(value, source, offset)), place }
-  const entries = fieldsOf(node).all.map(({ key, value, entry }): [string, Item] => {
+  const merged: [string, Item][] = []
+  const explicit: [string, Item][] = []
+  for (const entry of node.entries) {
     const keyNode = deref(entry.key)
     // An unquoted "{{ … }}" is a map with a map as its key.
     if (keyNode?.type !== 'scalar')
       throw new RenderError('a key is not a scalar', 'failure', source.locate(place.value))
-    return [typeof keyNode.value === 'boolean' ? keyNode.text : key, readNode(value, source, offset, entry.key)]
-  })
-  return { value: new Map(entries), place }
+    const item = readNode(entry.value, source, offset, entry.key)
+    if (isMergeKey(keyNode)) merged.push(...listMergedEntries(item))
+    else explicit.push([keyNode.text, item])
+  }
+  // Unlike in Helm's parser, a key also wins over a "<<" that follows it.
+  return { value: new Map([...merged, ...explicit]), place }
 }
+
+/** The entries that "<<" adds, in ascending precedence. */
+const listMergedEntries = (item: Item): [string, Item][] =>
+  (isList(item.value) ? item.value.toReversed() : [item]).flatMap(({ value }) =>
+    isDict(value) ? [...value] : failRendering('"<<" needs a map'),
+  )
 
 /** Reads the documents of a text as helmfile does. */
 export function readDocuments(text: string, source: Source): Value[] {
@@ -62,9 +80,9 @@ export function readMap(text: string, source: Source): Dict {
 }
 
 /** Caches a parser's result or error by file. The result is shared, and must not be changed. */
-function parseOnce(parse: (text: string, source: Source) => Dict): (file: ChartFile) => Dict {
+export function parseOnce<T>(parse: (text: string, source: Source, path: string) => T): (file: ChartFile) => T {
   const attempt = memoizeByObject((file: ChartFile) =>
-    attemptWithBudget(createBudgetForText(file.text()), () => parse(file.text(), sourceOfChartFile(file))),
+    attemptWithBudget(createBudgetForText(file.text()), () => parse(file.text(), sourceOfChartFile(file), file.path)),
   )
   return file => {
     const result = file.unreadReason === undefined ? attempt(file) : new RenderError('the file is not read')
