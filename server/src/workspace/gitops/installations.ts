@@ -3,7 +3,7 @@
 import type { TargetDefinition } from '../../api/target.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
+import { destinationOf, type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import { INSTALLER_READERS } from '../../installers/index.ts'
 import type { Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
@@ -21,7 +21,7 @@ import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.t
 import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
-import type { Target } from '../targets/target.ts'
+import { isEnabled, type Target } from '../targets/target.ts'
 import type { Applied } from './application.ts'
 import { installChart } from './releases.ts'
 
@@ -36,6 +36,7 @@ export interface Installations {
 
 interface InstallationSettings extends TestDataSettings {
   kubernetesVersion: string
+  entryPoints: readonly Target[]
   /** If set, only the installations count that a definition names in `kustomize`, as the editor's selection does. */
   targets?: readonly TargetDefinition[] | undefined
   isIgnored?: ((uri: string) => boolean) | undefined
@@ -45,6 +46,8 @@ interface Context {
   project: Project
   kubernetesVersion: string
   installation: Installation
+  /** The releases of Flux and Argo CD, as NAMESPACE/NAME. */
+  adopted: ReadonlySet<string>
   /** This installation's cache. */
   reuse: Reuse
 }
@@ -66,11 +69,15 @@ export function* findInstallations(
   const enabledFolders = new Set(
     installations.flatMap(({ releases }) => releases.filter(({ isDisabled }) => !isDisabled)).flatMap(listFolders),
   )
+  const adopted = new Set(
+    installations.length > 0 ? settings.entryPoints.filter(isEnabled).flatMap(listReleaseNames) : [],
+  )
   const results = yield* mapTask(installations, function* (installation) {
     const context = {
       project,
       ...settings,
       installation,
+      adopted,
       reuse: reuse(`installation ${installation.name}`, [], createReuse),
     }
     // A release that is switched off only matters if its chart would otherwise seem to be installed with its defaults.
@@ -122,6 +129,11 @@ function readInstallations(
     .filter(({ file }) => !isIgnored?.(fileAt(file.path)?.uri ?? ''))
 }
 
+const listReleaseNames = ({ gaps, releases = [] }: Target): string[] => [
+  ...gaps.map(gap => `${destinationOf(gap)}/${gap.applicationName}`),
+  ...releases.map(({ release }) => `${release.namespace}/${release.name}`),
+]
+
 function listFolders({ chart }: InstalledRelease): readonly string[] {
   if (chart.type === 'remote') return []
   return chart.type === 'local' ? [chart.folder] : chart.folders
@@ -130,20 +142,22 @@ function listFolders({ chart }: InstalledRelease): readonly string[] {
 function resolveCharts(releases: readonly InstalledRelease[], { charts }: Project): Resolved[] {
   const counts = new Map<string, number>()
   return releases.flatMap(release => {
-    const { chart: reference, name, values, unknown } = release
-    // A command that may be for a chart, and passes it no values, says nothing about it.
-    if (reference.type === 'unknown' && values.length + unknown.length === 0) return []
+    const { chart: reference, name, values } = release
+    // A command that only may be for a chart, and has no known values, says nothing about it.
+    if (reference.type === 'unknown' && values.length === 0) return []
     const loaded =
       reference.type === 'remote'
         ? [charts.downloaded(reference.source)]
         : listFolders(release).flatMap(folder => charts.at(folder) ?? [])
-    return loaded.map(chart => {
-      const chartName = reference.type === 'remote' ? reference.name : (chart?.name ?? '')
-      const key = reference.type === 'unknown' ? chartName : (name ?? chartName)
-      const count = (counts.get(key) ?? 0) + 1
-      counts.set(key, count)
-      return { release, chart, key: count === 1 ? key : `${key}-${count}` }
-    })
+    return loaded
+      .filter(chart => chart?.name !== '' || reference.type === 'local')
+      .map(chart => {
+        const chartName = reference.type === 'remote' ? reference.name : (chart?.name ?? '')
+        const key = reference.type === 'unknown' ? chartName : (name ?? chartName)
+        const count = (counts.get(key) ?? 0) + 1
+        counts.set(key, count)
+        return { release, chart, key: count === 1 ? key : `${key}-${count}` }
+      })
   })
 }
 
@@ -229,7 +243,7 @@ function* buildRelease(resolved: Resolved, context: Context): Task<Applied> {
   if (!chart) {
     const files = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
     const inputs = [context.installation.file, ...context.installation.inputs.map(context.project.fileAt), ...files]
-    return reuse('gap', inputs, () => ({
+    return reuse('gap', [...inputs, context.adopted.has(`${release.namespace}/${key}`)], () => ({
       resources: [],
       gaps: toRemoteGaps(resolved, context),
       files: files.map(({ path }) => path),
@@ -257,7 +271,7 @@ function* buildRelease(resolved: Resolved, context: Context): Task<Applied> {
   }))
 }
 
-function toRemoteGaps({ release, key }: Resolved, { project }: Context): Gap[] {
+function toRemoteGaps({ release, key }: Resolved, { project, adopted }: Context): Gap[] {
   const { chart, namespace = 'default', values, unknown, origin } = release
   if (chart.type !== 'remote') return []
   return [
@@ -267,7 +281,8 @@ function toRemoteGaps({ release, key }: Resolved, { project }: Context): Gap[] {
       name: nameSource({ type: 'chart', name: chart.name }),
       applicationName: key,
       cause: { type: 'remote', source: chart.source },
-      scope: scopeOfDestination(namespace),
+      // A script often installs a release once, until Flux or Argo CD takes it over. Only a diff then reads this gap.
+      scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scopeOfDestination(namespace),
       inputs: [
         versionInput(chart.version),
         { name: 'chart', text: `${chart.source?.repository}/${chart.name}` },
