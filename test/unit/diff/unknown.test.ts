@@ -5,7 +5,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { type FindDownload, openWorkspace } from '../../../server/src/index.ts'
-import { argo, type Files, flux, gitRepository, helmRelease, join, object, textsOf } from '../workspace/gitops/files.ts'
+import {
+  argo,
+  type Files,
+  flux,
+  gitRepository,
+  helmRelease,
+  join,
+  object,
+  textsOf,
+} from '../workspace/installations/files.ts'
 
 const RBAC = 'rbac.authorization.k8s.io/v1'
 const role = (resource: string) =>
