@@ -13,6 +13,8 @@ export const hasPlaceholder = (text: string): boolean => text.includes(PLACEHOLD
 /** The text for people: "{{…}}-viewer". */
 export const displayText = (text: string): string => text.replaceAll(PLACEHOLDER, '{{…}}')
 
+export const elidePlaceholders = (text: string): string => text.replaceAll(PLACEHOLDER, '…')
+
 /** Checks whether `text` can render to `renderedText`, treating each placeholder as a wildcard. */
 export function canBecomeText(text: string, renderedText: string): boolean {
   const [prefix = '', ...middleParts] = text.split(PLACEHOLDER)

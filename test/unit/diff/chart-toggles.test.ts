@@ -66,7 +66,8 @@ describe('a dangerous rule behind a switch', () => {
 
   test.each([
     ['chart/values-prod.yaml', 'debug: false\nextra: true\n', 'secrets fails'],
-    ['envs/helmfile.yaml', 'releases: [{values: [{extra: true}]}]', 'secrets passes'],
+    ['envs/helmfile.yaml', 'releases: [{name: app, chart: ../chart, values: [{extra: true}]}]', 'secrets fails'],
+    ['envs/apps.yaml', 'releases: [{values: [{extra: true}]}]', 'secrets passes'],
   ])('that is new and set in %s as %j: %s', (path, text, verdict) => {
     const after = { ...NEW_SWITCH, ...role(when('.Values.extra', SECRETS)) }
     assert.deepEqual(verdictsOf({ [path]: text }, after), [verdict])

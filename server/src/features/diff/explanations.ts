@@ -2,10 +2,19 @@
 
 import type { DiffEntry } from '../../api/diff.ts'
 import { folderOfPath } from '../../base/file-names.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
-import type { Cause, ObjectChanges, Versions } from '../../objects/changes.ts'
+import {
+  type Cause,
+  mapVersions,
+  type ObjectChanges,
+  otherVersion,
+  type Version,
+  type Versions,
+} from '../../objects/changes.ts'
 import { type KubernetesObject, readWrittenText } from '../../objects/object.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
+import type { Targets } from '../../workspace/snapshot/find-targets.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { isEntryPoint, isPlain, type Target } from '../../workspace/targets/target.ts'
@@ -21,7 +30,7 @@ interface Context {
   gaps: readonly ChangedGap[]
   /** Also those outside the comparison. */
   allTargets: Versions<readonly Target[]>
-  oldInstallers: ReadonlySet<string>
+  installers: Versions<ReadonlySet<string>>
 }
 
 interface Draft {
@@ -35,25 +44,20 @@ type Explanation = (draft: Draft, entry: DiffEntry, context: Context) => string[
 const EXPLANATIONS: readonly Explanation[] = [
   explainByGap,
   explainByLastApplication,
-  explainByNewInstaller,
+  explainByInstaller,
   explainByUnknownNamespace,
 ]
 
-export function* createExplainer(fields: Omit<Context, 'allTargets' | 'oldInstallers'>): Task<{
+export function* createExplainer(fields: Omit<Context, 'allTargets' | 'installers'>): Task<{
   /** The object only seems added or removed, because of a download or of how folders are grouped. */
   isUnreal(draft: Draft): boolean
   explain<Entry extends DiffEntry>(entry: Entry, draft: Draft): Entry
 }> {
   const { snapshots, gaps, changes } = fields
-  const allTargets = {
-    before: (yield* snapshots.before.targets()).built,
-    after: (yield* snapshots.after.targets()).built,
-  }
-  const oldCharts = (yield* snapshots.before.targets()).charts
-  const oldInstallers = new Set(
-    [...allTargets.before, ...oldCharts].flatMap(({ installation }) => installation?.alternatives ?? []),
-  )
-  const context = { ...fields, allTargets, oldInstallers }
+  const targets = { before: yield* snapshots.before.targets(), after: yield* snapshots.after.targets() }
+  const allTargets = mapVersions(version => targets[version].built)
+  const installers = mapVersions(version => listInstallers(targets[version]))
+  const context = { ...fields, allTargets, installers }
   return {
     isUnreal: ({ causes: [cause] }) =>
       isOfHalfDownloadedChart(cause, gaps, changes, snapshots[cause.version]) || staysInPlace(cause, context),
@@ -65,6 +69,11 @@ export function* createExplainer(fields: Omit<Context, 'allTargets' | 'oldInstal
     },
   }
 }
+
+const listInstallers = memoizeByObject(
+  ({ built, charts }: Targets) =>
+    new Set([...built, ...charts].flatMap(({ installation }) => installation?.alternatives ?? [])),
+)
 
 /** A plain file that stays as it is removes nothing, however the folders around it are grouped. */
 function staysInPlace({ version, object }: Cause, { snapshots, comparison, changes, allTargets }: Context): boolean {
@@ -98,13 +107,22 @@ function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, 
   return isHandedOver ? ['whether anyone applies these files without the deleted application'] : []
 }
 
-/** A new script or job often only writes down how an unchanged chart was installed before. */
-function explainByNewInstaller({ causes }: Draft, entry: DiffEntry, { snapshots, comparison, oldInstallers }: Context) {
-  const { installation } = comparison.after.find(({ path }) => snapshots.after.nameOf(path) === entry.target) ?? {}
-  if (!installation || oldInstallers.has(installation.alternatives)) return []
-  const isOld = ({ version, object }: Cause) =>
-    version === 'after' && isFileUnchanged(resolvePath(object.uri), snapshots)
-  return causes.every(isOld) ? ['whether the chart was installed in this way before'] : []
+/**
+ * A new script often only writes down how an unchanged chart was installed before, and deleting one uninstalls nothing. If one
+ * installer replaces another, their releases are compared.
+ */
+function explainByInstaller({ causes }: Draft, _: DiffEntry, { snapshots, comparison, installers }: Context) {
+  const [{ version, object }] = causes
+  const listOneSided = (side: Version) =>
+    comparison[side].filter(
+      ({ installation }) => installation && !installers[otherVersion(side)].has(installation.alternatives),
+    )
+  const isOfInstaller = listOneSided(version).some(({ files }) => files.has(resolvePath(object.uri)))
+  const isUnchanged = (cause: Cause) => isFileUnchanged(resolvePath(cause.object.uri), snapshots)
+  if (!isOfInstaller || listOneSided(otherVersion(version)).length > 0 || !causes.every(isUnchanged)) return []
+  return [
+    version === 'after' ? 'whether the chart was installed in this way before' : 'whether the chart stays installed',
+  ]
 }
 
 /** Nothing connects the namespace of a template outside any chart with one that a workload in another top-level folder spells out. */

@@ -1,7 +1,7 @@
 /** Marks the objects of a release that unknown values can change, however the chart is installed. */
 
 import { type Gap, type GapInput, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { elidePlaceholders } from '../../yaml/placeholder.ts'
 import { type Build, withUnknownChange } from '../targets/resource.ts'
 
 /** A source of values that could not be read. */
@@ -46,7 +46,7 @@ const toValuesGap = (
   release: UnknownValuesOfRelease,
 ): Gap => ({
   id: `values ${release.title} ${title}`,
-  reason: `the values of ${release.title} from ${title.replaceAll(PLACEHOLDER, '…')}`,
+  reason: `the values of ${release.title} from ${elidePlaceholders(title)}`,
   cause: { type: 'values', title: first.title },
   name,
   scope:

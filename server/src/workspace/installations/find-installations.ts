@@ -1,29 +1,18 @@
 /** Turns what scripts, jobs and helmfiles install into targets. */
 
 import type { TargetDefinition } from '../../api/target.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { destinationOf, type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
-import type { Chart } from '../../helm/render/chart.ts'
+import { destinationOf } from '../../cluster/gap.ts'
 import { INSTALLER_READERS } from '../../installers/index.ts'
-import type { Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
-import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import {
-  createOpenChart,
-  defaultReleaseName,
-  describeInstalledRelease,
-  type InstallableChart,
-} from '../charts/chart-target.ts'
-import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
+import type { Installation, InstalledRelease } from '../../installers/installation.ts'
+import type { InstallableChart } from '../charts/chart-target.ts'
 import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.ts'
-import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
-import { listReleases } from '../targets/resource.ts'
-import { nameSource } from '../targets/source-name.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
-import type { Applied } from './application.ts'
-import { installChart } from './releases.ts'
+import { buildInstallation, listValuesPaths, type ResolvedRelease, toOpenChart } from './installed-releases.ts'
 
 export interface Installations {
   /** One for each installation, with the releases whose names and namespaces are known. */
@@ -42,24 +31,6 @@ interface InstallationSettings extends TestDataSettings {
   isIgnored?: ((uri: string) => boolean) | undefined
 }
 
-interface Context {
-  project: Project
-  kubernetesVersion: string
-  installation: Installation
-  /** The releases of Flux and Argo CD, as NAMESPACE/NAME. */
-  adopted: ReadonlySet<string>
-  /** This installation's cache. */
-  reuse: Reuse
-}
-
-/** A release with its chart, which is undefined if that is remote and not downloaded. */
-interface Resolved {
-  release: InstalledRelease
-  chart: Chart | undefined
-  /** Unique in its installation. */
-  key: string
-}
-
 export function* findInstallations(
   project: Project,
   settings: InstallationSettings,
@@ -72,12 +43,18 @@ export function* findInstallations(
   const adopted = new Set(
     installations.length > 0 ? settings.entryPoints.filter(isEnabled).flatMap(listReleaseNames) : [],
   )
+  const uses = groupBy(
+    installations.flatMap(({ releases }) => [...new Set(releases.flatMap(listValuesPaths))]),
+    path => path,
+  )
+  const sharedPaths = new Set([...uses].flatMap(([path, { length }]) => (length > 1 ? path : [])))
   const results = yield* mapTask(installations, function* (installation) {
     const context = {
       project,
       ...settings,
       installation,
       adopted,
+      sharedPaths,
       reuse: reuse(`installation ${installation.name}`, [], createReuse),
     }
     // A release that is switched off only matters if its chart would otherwise seem to be installed with its defaults.
@@ -88,7 +65,7 @@ export function* findInstallations(
     )
     const resolved = resolveCharts(releases, project)
     return {
-      target: yield* buildTarget(
+      target: yield* buildInstallation(
         resolved.filter(each => !isOpen(each)),
         context,
       ),
@@ -139,7 +116,7 @@ function listFolders({ chart }: InstalledRelease): readonly string[] {
   return chart.type === 'local' ? [chart.folder] : chart.folders
 }
 
-function resolveCharts(releases: readonly InstalledRelease[], { charts }: Project): Resolved[] {
+function resolveCharts(releases: readonly InstalledRelease[], { charts }: Project): ResolvedRelease[] {
   const counts = new Map<string, number>()
   return releases.flatMap(release => {
     const { chart: reference, name, values } = release
@@ -161,142 +138,7 @@ function resolveCharts(releases: readonly InstalledRelease[], { charts }: Projec
   })
 }
 
-const isOpen = ({ release, chart }: Resolved): boolean =>
+const isOpen = ({ release, chart }: ResolvedRelease): boolean =>
   chart !== undefined &&
   !release.isDisabled &&
   (release.name === undefined || release.namespace === undefined || release.chart.type === 'unknown')
-
-/** Returns what both kinds of release are rendered with. */
-function describe({ release, key }: Resolved, chart: Chart, { project, installation }: Context) {
-  const { origin, values, editableFile } = release
-  const fileName = project.pathFromConfiguration(origin.file.path)
-  const line = lineAt(lineStartsOf(origin.file.text()), origin.start) + 1
-  const paths = [
-    installation.file.path,
-    ...installation.inputs,
-    ...values.flatMap(layer => ('file' in layer ? layer.file.path : [])),
-  ]
-  const files = paths.flatMap(path => project.fileAt(path) ?? [])
-  return {
-    title: `release ${key}`,
-    description: `as ${fileName}:${line} installs it`,
-    findUnknown() {
-      const unknown = findDecidingValues(chart, release, fileName)
-      return { unknown, unknownInputs: unknown.length > 0 ? inputsOfDecidingValues(chart, release) : [] }
-    },
-    installer: { editableFile },
-    files,
-    inputs: [
-      chart,
-      ...files,
-      release.name,
-      release.namespace,
-      editableFile,
-      ...release.unknown.map(({ text }) => text),
-    ],
-  }
-}
-
-const identify = ({ name, alternatives = name }: Installation) => ({ name, alternatives })
-
-function toOpenChart(resolved: Resolved, chart: Chart, context: Context): InstallableChart {
-  const { project, installation, reuse } = context
-  const { release, key } = resolved
-  const { findUnknown, inputs, ...fields } = describe(resolved, chart, context)
-  return reuse(`open ${key}`, [...inputs, ...project.assumeEmpty], () => {
-    const definition = {
-      name: `${installation.name}:${key}`,
-      helm: chart.folder,
-      release: release.name,
-      namespace: release.namespace,
-    }
-    const open = {
-      ...fields,
-      installation: identify(installation),
-      values: release.values,
-      ...findUnknown(),
-    }
-    return createOpenChart(chart, definition, open, project)
-  })
-}
-
-function* buildTarget(releases: readonly Resolved[], context: Context): Task<Target | undefined> {
-  const { installation, project, reuse } = context
-  if (releases.length + installation.unread.length === 0) return undefined
-  const builds = yield* mapTask(releases, release => buildRelease(release, context))
-  const ownPaths = [installation.file.path, ...installation.inputs]
-  return reuse('target', [...builds, ...ownPaths.map(project.fileAt)], () => ({
-    source: 'installation',
-    path: installation.name,
-    installation: identify(installation),
-    files: new Set([...ownPaths, ...builds.flatMap(({ files }) => files)]),
-    resources: builds.flatMap(({ resources }) => resources),
-    gaps: [...installation.unread.map(toUnreadGap), ...builds.flatMap(({ gaps }) => gaps)],
-    releases: listReleases(builds),
-    assumptions: [],
-  }))
-}
-
-function* buildRelease(resolved: Resolved, context: Context): Task<Applied> {
-  const { release, chart, key } = resolved
-  const reuse = context.reuse(`release ${key}`, [], createReuse)
-  if (!chart) {
-    const files = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
-    const inputs = [context.installation.file, ...context.installation.inputs.map(context.project.fileAt), ...files]
-    return reuse('gap', [...inputs, context.adopted.has(`${release.namespace}/${key}`)], () => ({
-      resources: [],
-      gaps: toRemoteGaps(resolved, context),
-      files: files.map(({ path }) => path),
-    }))
-  }
-  const { findUnknown, inputs, title, description, installer } = describe(resolved, chart, context)
-  const { name = defaultReleaseName(chart), namespace = 'default', values, skipCrds } = release
-  const settings = {
-    name,
-    namespace,
-    values,
-    skipCrds,
-    title,
-    installer,
-    inputs,
-    ...reuse('unknown', inputs, findUnknown),
-    assumed: [describeInstalledRelease(chart, description, { name, namespace })],
-  }
-  const applied = yield* installChart(chart, settings, { ...context, reuse })
-  if (!release.isDisabled) return applied
-  return reuse('disabled', [applied], () => ({
-    ...applied,
-    resources: applied.resources.map(resource => ({ ...resource, optional: chart.folder })),
-    gaps: [],
-  }))
-}
-
-function toRemoteGaps({ release, key }: Resolved, { project, adopted }: Context): Gap[] {
-  const { chart, namespace = 'default', values, unknown, origin } = release
-  if (chart.type !== 'remote') return []
-  return [
-    {
-      id: `chart of release ${namespace}/${key}`,
-      reason: `the chart of release ${namespace}/${key} in ${project.pathFromConfiguration(origin.file.path)} (not in these files)`,
-      name: nameSource({ type: 'chart', name: chart.name }),
-      applicationName: key,
-      cause: { type: 'remote', source: chart.source },
-      // A script often installs a release once, until Flux or Argo CD takes it over. Only a diff then reads this gap.
-      scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scopeOfDestination(namespace),
-      inputs: [
-        versionInput(chart.version),
-        { name: 'chart', text: `${chart.source?.repository}/${chart.name}` },
-        ...inputsOfUnknown(unknown),
-        ...inputsOfValues(values),
-      ],
-    },
-  ]
-}
-
-const toUnreadGap = (part: Unknown): Gap => ({
-  id: `unread ${part.title}`,
-  reason: `the releases of ${part.title}`,
-  cause: { type: 'unsupported' },
-  scope: IN_ALL_NAMESPACES,
-  inputs: inputsOfUnknown([part]),
-})

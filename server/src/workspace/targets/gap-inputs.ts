@@ -28,7 +28,7 @@ export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly
   keys.map(name => ({ name, node: nodeAt(object.root, [...path, name]) }))
 
 /** One argument of --set can have several assignments: a=1,b=2. */
-const NEXT_ASSIGNMENT = /(?<!\\),(?=[\w.\\[\]/-]+=)/
+const NEXT_ASSIGNMENT = /(?<!\\),(?=[\w.\\[\]/-]+=[^=])/
 
 export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
   return layers.flatMap((layer): GapInput | GapInput[] => {

@@ -12,12 +12,13 @@ import {
   toReleaseOptions,
   withValuesFiles,
 } from '../../charts/chart-target.ts'
+import { installedChartOf } from '../../charts/install.ts'
 import { isValuesFileOf } from '../../charts/values-files.ts'
 import { isInsideFolder, relativePath, toFolderPrefix } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { joinTargets } from '../../target-selection/joined-targets.ts'
-import { isPlain, type Target } from '../../targets/target.ts'
+import { isPlain, type Target, usesFile } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
@@ -26,7 +27,9 @@ import { extendRowName, type Guess } from './reading.ts'
 
 /** A release with one of its values files. */
 interface Variant {
-  release: ChartTarget
+  /** The target that it replaces. */
+  release: Target
+  chart: Chart
   file: SourceFile
   deploy(): Task<ChartTarget>
 }
@@ -34,9 +37,15 @@ interface Variant {
 /** Files whose paths only differ in the chart, such as the values-prod.yaml of each, are for one environment. So they are tried together. */
 export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Guess[]> {
   const { snapshot, query } = context
-  const releases = new Set(rows.flatMap(({ cluster }) => cluster.targets.filter(isChart)))
-  const variants = yield* concatTask(releases, release => listValuesVariantsOf(context, release))
-  const countEnds = (target: ChartTarget) => listEndsIn(target, query.participants).length
+  const targets = [...new Set(rows.flatMap(({ cluster }) => cluster.targets))]
+  const variants = [
+    ...(yield* concatTask(targets.filter(isChart), release => listValuesVariantsOf(context, release))),
+    ...(yield* concatTask(
+      targets.filter(({ installation }) => installation),
+      target => listVariantsOfCommands(context, target),
+    )),
+  ]
+  const countEnds = (target: Target) => listEndsIn(target, query.participants).length
   // The smallest row has the shortest name.
   const sortedRows = rows.toSorted((a, b) => a.cluster.targets.length - b.cluster.targets.length)
   const validVariants = variants.filter(({ file }) => !hasSyntaxError(file))
@@ -45,21 +54,30 @@ export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Ro
     ([environment, alike]) =>
       function* () {
         const [name = environment, ...otherNames] = new Set(alike.map(variant => nameValuesFile(variant, snapshot)))
-        const replacements = new Map<Target, ChartTarget>()
+        const replacements = new Map<Target, ChartTarget[]>()
         for (const { release, deploy } of alike) {
           const variant = yield* deploy()
           // Values that remove or rename an end are about another question.
-          if (countEnds(variant) >= countEnds(release)) replacements.set(release, variant)
+          if (countEnds(variant) < countEnds(keepChart(release, variant.chart, true))) continue
+          replacements.set(release, [
+            ...(replacements.get(release) ?? []).filter(({ chart }) => chart !== variant.chart),
+            variant,
+          ])
         }
         return sortedRows
           .filter(({ cluster }) => cluster.targets.some(target => replacements.has(target)))
           .map(({ name: rowName, cluster }) => ({
             type: 'values file',
             title: extendRowName(rowName, otherNames.length > 0 ? environment : name),
-            original: { cluster, name: extendRowName(rowName, 'the default values') },
+            original: {
+              cluster,
+              name: cluster.targets.some(({ installation }) => installation)
+                ? rowName
+                : extendRowName(rowName, 'the default values'),
+            },
             cluster: joinTargets(
               snapshot,
-              cluster.targets.map(target => replacements.get(target) ?? target),
+              cluster.targets.flatMap(target => replaceReleases(target, replacements.get(target) ?? [])),
               cluster.parts,
             ),
           }))
@@ -67,12 +85,42 @@ export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Ro
   )
 }
 
+/** An installation can have several releases. This keeps only the objects of one chart, or only the others. */
+const keepChart = (target: Target, { folder }: Chart, isKept: boolean): Target => ({
+  ...target,
+  resources: target.resources.filter(({ object }) => (installedChartOf(object)?.chart.folder === folder) === isKept),
+})
+
+function replaceReleases(target: Target, variants: readonly ChartTarget[]): Target[] {
+  if (variants.length === 0) return [target]
+  const rest = variants.reduce((remaining, { chart }) => keepChart(remaining, chart, false), target)
+  return isChart(target) || rest.resources.length === 0 ? [...variants] : [rest, ...variants]
+}
+
+/** A command is often only for development, and someone passes values-prod.yaml by hand. That file is tried on top of its values. */
+function* listVariantsOfCommands<T>({ snapshot, options }: QueryContext<T>, target: Target): Task<Variant[]> {
+  const { publishedCharts } = yield* snapshot.targets()
+  return yield* concatTask(target.releases ?? [], function* ({ chart, release: { name, namespace, values } }) {
+    const published = publishedCharts.find(each => each.chart.folder === chart.folder)
+    if (!published) return []
+    const paths = values.flatMap(layer => ('file' in layer ? layer.file.path : []))
+    const baseSet = values.flatMap(layer => ('set' in layer ? layer.set : []))
+    const releaseOptions = { ...toReleaseOptions(options), release: name, namespace, baseSet }
+    return (yield* listUnusedValuesFiles(published, snapshot)).map(file => ({
+      release: target,
+      chart,
+      file,
+      deploy: () => withValuesFiles(published, [...paths, file.path], snapshot.project()).deploy(releaseOptions),
+    }))
+  })
+}
+
 /** envs/prod/web.yaml and envs/prod/db.yaml are both "envs/prod/*.yaml". */
 const identifyEnvironment = (variant: Variant, snapshot: Snapshot): string =>
-  nameValuesFile(variant, snapshot).replace(variant.release.chart.name, '*')
+  nameValuesFile(variant, snapshot).replace(variant.chart.name, '*')
 
-function nameValuesFile({ release, file }: Variant, { nameOf }: Snapshot): string {
-  const prefix = toFolderPrefix(release.chart.folder)
+function nameValuesFile({ chart, file }: Variant, { nameOf }: Snapshot): string {
+  const prefix = toFolderPrefix(chart.folder)
   return prefix !== '' && file.path.startsWith(prefix) ? file.path.slice(prefix.length) : nameOf(file.path)
 }
 
@@ -85,12 +133,13 @@ export const hasSyntaxError = memoizeByObject((file: SourceFile): boolean =>
 
 /** Lists the other values files of a release. A configured chart has none, because the user has stated its values. */
 export function* listValuesVariantsOf<T>({ snapshot, options }: QueryContext<T>, target: ChartTarget): Task<Variant[]> {
-  const { charts } = yield* snapshot.targets()
-  const chart = charts.find(({ path, isNamed }) => path === target.path && !isNamed)
+  const { charts, publishedCharts } = yield* snapshot.targets()
+  const chart = [...charts, ...publishedCharts].find(({ path, isNamed }) => path === target.path && !isNamed)
   if (!chart) return []
   const { release, namespace, set } = target
   return (yield* listUnusedValuesFiles(chart, snapshot)).map(file => ({
     release: target,
+    chart: chart.chart,
     file,
     deploy: () =>
       withValuesFiles(chart, [file.path], snapshot.project()).deploy({
@@ -109,7 +158,7 @@ function* listUnusedValuesFiles({ chart }: InstallableChart, snapshot: Snapshot)
   const allCharts = [...charts, ...includedCharts].map(each => each.chart)
   const users = [...built.filter(target => !isPlain(target)), ...charts.filter(({ isNamed }) => isNamed)]
   return candidates.filter(
-    file => !users.some(({ files }) => files.has(file.path)) && isMeantFor(chart, file, allCharts, snapshot),
+    file => !users.some(user => usesFile(user, file.path)) && isMeantFor(chart, file, allCharts, snapshot),
   )
 }
 

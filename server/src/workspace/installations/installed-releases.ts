@@ -1,0 +1,192 @@
+/** Builds the releases of one script, job or helmfile. */
+
+import { createReuse, type Reuse } from '../../base/reuse.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import type { Chart } from '../../helm/render/chart.ts'
+import type { Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import {
+  createOpenChart,
+  defaultReleaseName,
+  describeInstalledRelease,
+  type InstallableChart,
+} from '../charts/chart-target.ts'
+import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
+import type { Project } from '../project/project.ts'
+import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
+import { listReleases } from '../targets/resource.ts'
+import { nameSource } from '../targets/source-name.ts'
+import type { InstallationIdentity, Target } from '../targets/target.ts'
+import type { Applied } from './application.ts'
+import { installChart } from './releases.ts'
+
+export interface InstallationContext {
+  project: Project
+  kubernetesVersion: string
+  installation: Installation
+  /** The releases of Flux and Argo CD, as NAMESPACE/NAME. */
+  adopted: ReadonlySet<string>
+  /** The values files of several installations. */
+  sharedPaths: ReadonlySet<string>
+  /** This installation's cache. */
+  reuse: Reuse
+}
+
+/** A release with its chart, which is undefined if that is remote and not downloaded. */
+export interface ResolvedRelease {
+  release: InstalledRelease
+  chart: Chart | undefined
+  /** Unique in its installation. */
+  key: string
+}
+
+/** Returns what both kinds of release are rendered with. */
+function describe({ release, key }: ResolvedRelease, chart: Chart, context: InstallationContext) {
+  const { project, installation } = context
+  const { origin } = release
+  const editableFile = findEditableFile(release, context)
+  const fileName = project.pathFromConfiguration(origin.file.path)
+  const line = lineAt(lineStartsOf(origin.file.text()), origin.start) + 1
+  const paths = [installation.file.path, ...installation.inputs, ...listValuesPaths(release)]
+  const files = paths.flatMap(path => project.fileAt(path) ?? [])
+  return {
+    title: `release ${key}`,
+    description: `as ${fileName}:${line} installs it`,
+    findUnknown() {
+      const unknown = findDecidingValues(chart, release, fileName)
+      return { unknown, unknownInputs: unknown.length > 0 ? inputsOfDecidingValues(chart, release) : [] }
+    },
+    installer: { editableFile },
+    files,
+    inputs: [
+      chart,
+      ...files,
+      release.name,
+      release.namespace,
+      editableFile,
+      ...release.unknown.map(({ text }) => text),
+    ],
+  }
+}
+
+export const listValuesPaths = ({ values }: InstalledRelease): string[] =>
+  values.flatMap(layer => ('file' in layer ? layer.file.path : []))
+
+const identify = ({ name, alternatives = name, file, inputs, releases }: Installation): InstallationIdentity => ({
+  name,
+  alternatives,
+  usedPaths: new Set([file.path, ...inputs, ...releases.flatMap(listValuesPaths)]),
+})
+
+/** An edit of a file that another installation has too would also open that one. */
+function findEditableFile(release: InstalledRelease, { sharedPaths }: InstallationContext): string | undefined {
+  const { editableFile } = release
+  if (editableFile === undefined || !sharedPaths.has(editableFile)) return editableFile
+  return listValuesPaths(release).findLast(path => !sharedPaths.has(path)) ?? editableFile
+}
+
+export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: InstallationContext): InstallableChart {
+  const { project, installation, reuse } = context
+  const { release, key } = resolved
+  const { findUnknown, inputs, ...fields } = describe(resolved, chart, context)
+  return reuse(`open ${key}`, [...inputs, ...project.assumeEmpty], () => {
+    const definition = {
+      name: `${installation.name}:${key}`,
+      helm: chart.folder,
+      release: release.name,
+      namespace: release.namespace,
+    }
+    const open = {
+      ...fields,
+      installation: identify(installation),
+      values: release.values,
+      ...findUnknown(),
+    }
+    return createOpenChart(chart, definition, open, project)
+  })
+}
+
+export function* buildInstallation(
+  releases: readonly ResolvedRelease[],
+  context: InstallationContext,
+): Task<Target | undefined> {
+  const { installation, project, reuse } = context
+  if (releases.length + installation.unread.length === 0) return undefined
+  const builds = yield* mapTask(releases, release => buildRelease(release, context))
+  const ownPaths = [installation.file.path, ...installation.inputs]
+  return reuse('target', [...builds, ...ownPaths.map(project.fileAt)], () => ({
+    source: 'installation',
+    path: installation.name,
+    installation: identify(installation),
+    files: new Set([...ownPaths, ...builds.flatMap(({ files }) => files)]),
+    resources: builds.flatMap(({ resources }) => resources),
+    gaps: [...installation.unread.map(toUnreadGap), ...builds.flatMap(({ gaps }) => gaps)],
+    releases: listReleases(builds),
+    assumptions: [],
+  }))
+}
+
+function* buildRelease(resolved: ResolvedRelease, context: InstallationContext): Task<Applied> {
+  const { release, chart, key } = resolved
+  const reuse = context.reuse(`release ${key}`, [], createReuse)
+  if (!chart) {
+    const files = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
+    const inputs = [context.installation.file, ...context.installation.inputs.map(context.project.fileAt), ...files]
+    return reuse('gap', [...inputs, context.adopted.has(`${release.namespace}/${key}`)], () => ({
+      resources: [],
+      gaps: toRemoteGaps(resolved, context),
+      files: files.map(({ path }) => path),
+    }))
+  }
+  const { findUnknown, inputs, title, description, installer } = describe(resolved, chart, context)
+  const { name = defaultReleaseName(chart), namespace = 'default', values, skipCrds } = release
+  const settings = {
+    name,
+    namespace,
+    values,
+    skipCrds,
+    title,
+    installer,
+    inputs,
+    ...reuse('unknown', inputs, findUnknown),
+    assumed: [describeInstalledRelease(chart, description, { name, namespace })],
+  }
+  const applied = yield* installChart(chart, settings, { ...context, reuse })
+  if (!release.isDisabled) return applied
+  return reuse('disabled', [applied], () => ({
+    ...applied,
+    resources: applied.resources.map(resource => ({ ...resource, optional: chart.folder })),
+    gaps: [],
+  }))
+}
+
+function toRemoteGaps({ release, key }: ResolvedRelease, { project, adopted }: InstallationContext): Gap[] {
+  const { chart, namespace = 'default', values, unknown, origin } = release
+  if (chart.type !== 'remote') return []
+  return [
+    {
+      id: `chart of release ${namespace}/${key}`,
+      reason: `the chart of release ${namespace}/${key} in ${project.pathFromConfiguration(origin.file.path)} (not in these files)`,
+      name: nameSource({ type: 'chart', name: chart.name }),
+      applicationName: key,
+      cause: { type: 'remote', source: chart.source },
+      // A script often installs a release once, until Flux or Argo CD takes it over. Only a diff then reads this gap.
+      scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scopeOfDestination(namespace),
+      inputs: [
+        versionInput(chart.version),
+        { name: 'chart', text: `${chart.source?.repository}/${chart.name}` },
+        ...inputsOfUnknown(unknown),
+        ...inputsOfValues(values),
+      ],
+    },
+  ]
+}
+
+const toUnreadGap = (part: Unknown): Gap => ({
+  id: `unread ${part.title}`,
+  reason: `the releases of ${part.title}`,
+  cause: { type: 'unsupported' },
+  scope: IN_ALL_NAMESPACES,
+  inputs: inputsOfUnknown([part]),
+})
