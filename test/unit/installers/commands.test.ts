@@ -1,6 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: The inputs are shell scripts and workflows.
 import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import type { ValuesLayer } from '../../../server/src/helm/model/types.ts'
 import { readHelmCommands } from '../../../server/src/installers/commands/read-commands.ts'
 import type { Installation, InstalledRelease } from '../../../server/src/installers/installation.ts'
@@ -231,5 +232,30 @@ describe('helm commands', () => {
         read(path, Array.from({ length: size }, (_, at) => write(at)).join('')).flatMap(({ releases }) => releases),
       ).toHaveLength(size),
     )
+  })
+})
+
+describe('limits', () => {
+  const { depth, valueLength, pathVariables } = INPUT_LIMITS.helmCommands
+
+  it('reports a script that is nested too deeply', () => {
+    const [installation] = read(SCRIPT, `${'{ '.repeat(depth + 2)}${HELM}${'; }'.repeat(depth + 2)}`)
+    expect(installation?.unread).toHaveLength(1)
+  })
+
+  it('treats a very long value as unknown', () => {
+    expect(format(SCRIPT, `N=${'a'.repeat(valueLength + 1)}\n${HELM} --set n=$N`)).toEqual(['?/app n=?'])
+  })
+
+  it('does not match files to a path with too many variables', () => {
+    expect(format(SCRIPT, `${HELM} -f env/${'$E'.repeat(pathVariables + 1)}.yaml`)).toEqual(['?/app <$E>'])
+  })
+
+  it('keeps values unknown beyond the last variant', () => {
+    const names = [...'ABCDEFG']
+    const branches = names.map(name => `if ${name}; then ${name}=a; else ${name}=b; fi\n`).join('')
+    const lines = format(SCRIPT, `${branches}${HELM} -n $${names.join('$')}`)
+    expect(lines.length).toBeLessThanOrEqual(INPUT_LIMITS.installers.variants)
+    expect(lines.some(line => line.endsWith('?/app'))).toBe(true)
   })
 })

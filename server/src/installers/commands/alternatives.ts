@@ -1,17 +1,16 @@
 /** Evaluates a job once for each way in which it can install its releases. */
 
 import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByJson } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import type { Installation, InstalledRelease, Unknown } from '../installation.ts'
 import type { Paths } from './paths.ts'
 import type { Job, Run } from './programs.ts'
-import { type ReadRelease, readRelease, toLabel } from './release.ts'
+import { type ReadRelease, readHelmCall, toSuffix } from './release.ts'
 import { readSetKeys } from './set-flags.ts'
 import { Budget, type Choices, type Split, Symbols } from './symbols.ts'
-
-const MAX_COMBINATIONS = 32
 
 interface Variant {
   labels: readonly { text: string; isKept: boolean }[]
@@ -96,14 +95,14 @@ function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], 
   }
   return Array.from({ length: count }, (_, at) => {
     const file = ways.find(({ length }) => length === count)?.[at]?.editableFile
-    const added = count > 1 ? [{ text: file ? toLabel(file) : `${at + 1}`, isKept: false }] : []
+    const added = count > 1 ? [{ text: file ? toSuffix(file) : `${at + 1}`, isKept: false }] : []
     return { labels: [...labels, ...added], releases: ways.flatMap(way => way[at] ?? way.at(-1) ?? []), run }
   })
 }
 
 function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbols): Variant[] {
   const variants: Variant[] = []
-  let room = MAX_COMBINATIONS - 1
+  let room = INPUT_LIMITS.installers.variants - 1
   const visit = (choices: Choices, labels: Variant['labels']): void => {
     const symbols = symbolsFor(choices)
     const run: Run = {
@@ -116,14 +115,17 @@ function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbo
       createsCluster: false,
     }
     job.evaluate(run)
-    const results = run.calls.flatMap(call => readRelease(call, run) ?? [])
+    const results = run.calls.flatMap(call => readHelmCall(call, run) ?? [])
     const reads = results.filter(result => 'release' in result)
     const split = results.find(result => result.split)?.split ?? findSplit(reads)
     if (split && Math.max(split.options.length - 1, 1) <= room) {
       room -= Math.max(split.options.length - 1, 1)
       for (const option of split.options)
         symbols.budget.nest(() =>
-          visit({ ...choices, ...option.choices }, [...labels, { text: option.label, isKept: split.isEager === true }]),
+          visit({ ...choices, ...option.choices }, [
+            ...labels,
+            { text: option.suffix, isKept: split.isEager === true },
+          ]),
         )
       return
     }
@@ -149,7 +151,7 @@ function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile
     const ownFile = releases.find(
       ({ editableFile }) => editableFile && fileCounts.get(editableFile)?.length === 1,
     )?.editableFile
-    const suffix = named.join('-') || (texts.length > 0 && ownFile ? toLabel(ownFile) : texts.at(-1))
+    const suffix = named.join('-') || (texts.length > 0 && ownFile ? toSuffix(ownFile) : texts.at(-1))
     const name = suffix === undefined ? job.name : `${job.name}@${suffix}`
     const count = (counts.get(name) ?? 0) + 1
     counts.set(name, count)

@@ -41,7 +41,7 @@ function findPackagedCharts(archive: string, { paths: { files } }: Run): ChartRe
 }
 
 /** Returns undefined for a local path that is not a chart. */
-export function resolveChart(given: ChartArguments, run: Run, file: ChartFile): ChartReference | undefined {
+export function resolveChartArgument(given: ChartArguments, run: Run, file: ChartFile): ChartReference | undefined {
   const { chart, repository, folder, start } = given
   const { files } = run.paths
   const version = toPlaceholders(given.version)

@@ -40,7 +40,7 @@ export function combine(conditions: readonly Condition[], isOr: boolean, scope: 
   if (conditions.includes(isOr)) return isOr
   const forks = conditions.filter(condition => typeof condition !== 'boolean')
   if (forks.length <= 1) return forks[0] ?? !isOr
-  const keys = forks.map(fork => `${fork.key} ${fork.options[0]?.label}`)
+  const keys = forks.map(fork => `${fork.key} ${fork.options[0]?.suffix}`)
   return forks.find(fork => fork.isEager) ?? scope.unknown(keys.join(isOr ? ' || ' : ' && '))
 }
 

@@ -76,7 +76,7 @@ export function parseArguments(words: readonly string[], symbols: Symbols): Argu
   const rank = (word: string): number => {
     const unknown = symbols.sole(word)
     if (!unknown) return 0
-    if (/arg|flag|opt|extra|param|values|set/i.test(unknown.title)) return 3
+    if (/arg|flag|opt|extra|param|values|set/i.test(unknown.name ?? unknown.key)) return 3
     return unknown.fallback ? 1 : 2
   }
   const kept = new Set(

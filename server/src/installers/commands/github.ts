@@ -3,7 +3,7 @@
 import { once } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { childAt, listEntries, listItems, parseJobFile, textOf } from './job-yaml.ts'
+import { childAt, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import { combineAxes, type Row, readMatrixValue } from './matrix.ts'
 import { toAbsolute } from './paths.ts'
 import type { Job, Run } from './programs.ts'
@@ -21,16 +21,16 @@ interface Context {
 }
 
 function toRow(node: Node | undefined, name = ''): Row {
-  if (node?.type !== 'mapping') return new Map([[name, textOf(node) ?? '$']])
+  if (node?.type !== 'mapping') return new Map([[name, scalarTextOf(node) ?? '$']])
   return new Map(
-    listEntries(node).flatMap(([key, value]): [string, string][] =>
-      name === '' ? [...toRow(value, key)] : [[`${name}.${key}`, textOf(value) ?? '$']],
+    listJobEntries(node).flatMap(([key, value]): [string, string][] =>
+      name === '' ? [...toRow(value, key)] : [[`${name}.${key}`, scalarTextOf(value) ?? '$']],
     ),
   )
 }
 
 function listRows(matrix: Node | undefined): Row[] {
-  const axes = listEntries(matrix).filter(([key]) => key !== 'include' && key !== 'exclude')
+  const axes = listJobEntries(matrix).filter(([key]) => key !== 'include' && key !== 'exclude')
   const [included = [], excluded = []] = ['include', 'exclude'].map(key =>
     listItems(childAt(matrix, key)).map(item => toRow(item)),
   )
@@ -63,8 +63,8 @@ function evaluateOperand(expression: string, { root, rows, scope }: Context): st
   if (context === 'matrix') return readMatrixValue(rows, name, title, symbols)
   if (context !== 'inputs') return symbols.create({ key: expression, title })
   const triggers = childAt(root, 'on') ?? childAt(root, 'true')
-  const [fallback] = listEntries(triggers).flatMap(
-    ([, trigger]) => textOf(childAt(trigger, 'inputs', name, 'default')) ?? [],
+  const [fallback] = listJobEntries(triggers).flatMap(
+    ([, trigger]) => scalarTextOf(childAt(trigger, 'inputs', name, 'default')) ?? [],
   )
   return symbols.create({ key: `inputs.${name}`, title, fallback: fallback?.includes('${{') ? undefined : fallback })
 }
@@ -95,15 +95,16 @@ function testStep(text: string | undefined, context: Context): Condition {
 function runStep(step: Node, folder: string, file: ChartFile, context: Context, run: Run): true {
   const { scope } = context
   const code = childAt(step, 'run')
-  if (CLUSTER_ACTION.test(textOf(childAt(step, 'uses')) ?? '')) run.createsCluster = true
-  if (code?.type !== 'scalar' || /pwsh|powershell|python|cmd/.test(textOf(childAt(step, 'shell')) ?? '')) return true
+  if (CLUSTER_ACTION.test(scalarTextOf(childAt(step, 'uses')) ?? '')) run.createsCluster = true
+  if (code?.type !== 'scalar' || /pwsh|powershell|python|cmd/.test(scalarTextOf(childAt(step, 'shell')) ?? ''))
+    return true
   const { offset } = parseJobFile(file)
   const changes = scope.isolate(() => {
-    const variables = listEntries(childAt(step, 'env')).map(
-      ([name, value]) => [name, expand(textOf(value) ?? '', context)] as const,
+    const variables = listJobEntries(childAt(step, 'env')).map(
+      ([name, value]) => [name, expand(scalarTextOf(value) ?? '', context)] as const,
     )
     for (const [name, value] of variables) for (const prefix of ['', 'step.']) scope.set(prefix + name, value)
-    const path = expand(textOf(childAt(step, 'working-directory')) ?? folder, context)
+    const path = expand(scalarTextOf(childAt(step, 'working-directory')) ?? folder, context)
     scope.set('PWD', toAbsolute(ROOT, path))
     new Shell(run, scope).runScript(
       parseEmbeddedScript(expand(code.text, context), file, { start: offset + code.start, end: offset + code.end }),
@@ -119,20 +120,20 @@ function runJob(job: Node | undefined, rows: readonly Row[], file: ChartFile, ru
   const scope = new Scope(run.symbols)
   const context = { root, rows, scope }
   scope.set('GITHUB_WORKSPACE', ROOT)
-  for (const [name, node] of [root, job].flatMap(owner => listEntries(childAt(owner, 'env')))) {
-    const value = expand(textOf(node) ?? '', context)
+  for (const [name, node] of [root, job].flatMap(owner => listJobEntries(childAt(owner, 'env')))) {
+    const value = expand(scalarTextOf(node) ?? '', context)
     for (const prefix of ['', EXPORTED]) scope.set(prefix + name, value)
   }
   const [folder = '.'] = [job, root].flatMap(
-    owner => textOf(childAt(owner, 'defaults', 'run', 'working-directory')) ?? [],
+    owner => scalarTextOf(childAt(owner, 'defaults', 'run', 'working-directory')) ?? [],
   )
-  if (testStep(textOf(childAt(job, 'if')), context) === false) return
+  if (testStep(scalarTextOf(childAt(job, 'if')), context) === false) return
   for (const step of listItems(childAt(job, 'steps')))
-    scope.branch(testStep(textOf(childAt(step, 'if')), context), () => runStep(step, folder, file, context, run))
+    scope.branch(testStep(scalarTextOf(childAt(step, 'if')), context), () => runStep(step, folder, file, context, run))
 }
 
 export function listGitHubJobs(file: ChartFile): Job[] {
-  return listEntries(childAt(parseJobFile(file).root, 'jobs')).map(([name, job]) => {
+  return listJobEntries(childAt(parseJobFile(file).root, 'jobs')).map(([name, job]) => {
     const rows = once(() => listRows(childAt(job, 'strategy', 'matrix')))
     return { name: `${file.path}@${name}`, evaluate: run => runJob(job, rows(), file, run) }
   })

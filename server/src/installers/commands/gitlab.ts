@@ -2,7 +2,7 @@
 
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
-import { childAt, listEntries, listItems, parseJobFile, textOf } from './job-yaml.ts'
+import { childAt, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import { combineAxes, type Row, readMatrixValue } from './matrix.ts'
 import type { Job, Run } from './programs.ts'
 import { Scope } from './scope.ts'
@@ -12,7 +12,8 @@ import { type Budget, ROOT, type Symbols } from './symbols.ts'
 
 const KEYWORDS = /^(?:\..*|default|include|stages|variables|workflow|image|services|cache|before_script|after_script)$/
 
-const listTexts = (node: Node | undefined): string[] => [node, ...listItems(node)].flatMap(item => textOf(item) ?? [])
+const listTexts = (node: Node | undefined): string[] =>
+  [node, ...listItems(node)].flatMap(item => scalarTextOf(item) ?? [])
 
 /** A job and the jobs that it extends, in ascending precedence. */
 function listLayers(job: Node | undefined, root: Node | undefined, budget: Budget): (Node | undefined)[] {
@@ -32,9 +33,9 @@ function listCommands(node: Node | undefined, root: Node | undefined, budget: Bu
 
 function listRows(matrix: Node | undefined): Row[] {
   const toAxes = (item: Node) =>
-    listEntries(item).map(([name, axis]) => listTexts(axis).map(value => new Map([[name, value]])))
+    listJobEntries(item).map(([name, axis]) => listTexts(axis).map(value => new Map([[name, value]])))
   return listItems(matrix).flatMap(
-    item => combineAxes(toAxes(item)) ?? [new Map(listEntries(item).map(([name]) => [name, '$']))],
+    item => combineAxes(toAxes(item)) ?? [new Map(listJobEntries(item).map(([name]) => [name, '$']))],
   )
 }
 
@@ -47,7 +48,7 @@ function expandVariable(
 ): string {
   const node = declared.get(name)
   if (typeof node === 'string') return node
-  const text = textOf(node) ?? textOf(childAt(node, 'value'))
+  const text = scalarTextOf(node) ?? scalarTextOf(childAt(node, 'value'))
   if (text === undefined || outer.includes(name)) return symbols.variable(name)
   const value = text.replace(/\$(?:(\w+)|\{(\w+)\}|\[\[.{0,200}?\]\])/g, (whole, bare?: string, braced?: string) =>
     symbols.budget.nest(() => expandVariable(bare ?? braced ?? whole, declared, symbols, [...outer, name])),
@@ -68,13 +69,13 @@ function runJob(job: Node | undefined, file: ChartFile, run: Run): void {
   const commands = scripts.flatMap(script => listCommands(script, root, symbols.budget))
   const declared = new Map<string, Node | string | undefined>([
     ['CI_PROJECT_DIR', ROOT],
-    ...[root, ...layers].flatMap(owner => listEntries(childAt(owner, 'variables'))),
+    ...[root, ...layers].flatMap(owner => listJobEntries(childAt(owner, 'variables'))),
   ])
   const environment = find('environment')
   declared.set('CI_ENVIRONMENT_NAME', childAt(environment, 'name') ?? environment)
   // Which rule applies is unknown, and so are the variables that rules set.
   for (const rule of [childAt(root, 'workflow', 'rules'), find('rules')].flatMap(listItems))
-    for (const [name] of listEntries(childAt(rule, 'variables'))) declared.delete(name)
+    for (const [name] of listJobEntries(childAt(rule, 'variables'))) declared.delete(name)
   const rows = listRows(childAt(find('parallel'), 'matrix'))
   for (const name of new Set(rows.flatMap(row => [...row.keys()])))
     declared.set(name, readMatrixValue(rows, name, `$${name}`, symbols))
@@ -89,7 +90,7 @@ function runJob(job: Node | undefined, file: ChartFile, run: Run): void {
 }
 
 export function listGitLabJobs(file: ChartFile): Job[] {
-  return listEntries(parseJobFile(file).root)
+  return listJobEntries(parseJobFile(file).root)
     .filter(([name]) => !KEYWORDS.test(name))
     .map(([name, job]) => ({ name: `${file.path}@${name}`, evaluate: run => runJob(job, file, run) }))
 }

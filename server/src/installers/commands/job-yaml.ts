@@ -25,13 +25,14 @@ export function childAt(node: Node | undefined, ...keys: readonly string[]): Nod
 }
 
 /** The keys are as written, because a variable named N is not a boolean. */
-export function listEntries(node: Node | undefined): [string, Node | undefined][] {
+export function listJobEntries(node: Node | undefined): [string, Node | undefined][] {
   return node?.type === 'mapping'
-    ? fieldsOf(node).all.map(({ key, value, entry }) => [textOf(entry.key) ?? key, deref(value)])
+    ? fieldsOf(node).all.map(({ key, value, entry }) => [scalarTextOf(entry.key) ?? key, deref(value)])
     : []
 }
 
 export const listItems = (node: Node | undefined): Node[] =>
   node?.type === 'sequence' ? node.items.flatMap(({ value }) => deref(value) ?? []) : []
 
-export const textOf = (node: Node | undefined): string | undefined => (node?.type === 'scalar' ? node.text : undefined)
+export const scalarTextOf = (node: Node | undefined): string | undefined =>
+  node?.type === 'scalar' ? node.text : undefined

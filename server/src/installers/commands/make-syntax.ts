@@ -1,5 +1,6 @@
 /** Parses a Makefile into assignments, conditionals and rules. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Span } from '../../yaml/tree.ts'
@@ -35,8 +36,6 @@ export interface Makefile {
   statements: MakeStatement[]
   targets: Map<string, Target>
 }
-
-const MAX_NESTING = 32
 
 function parseAssignment(text: string): MakeAssignment | undefined {
   const [, name, operator = '', value = ''] =
@@ -90,7 +89,7 @@ export const parseMakefile = memoizeByObject((file: ChartFile): Makefile => {
       for (const target of current) target.recipe.push({ line, within })
     } else if (isElse || test) {
       if (isElse && top) top.arm = 1
-      if (!test || open.length > MAX_NESTING) continue
+      if (!test || open.length > INPUT_LIMITS.helmCommands.makeConditionals) continue
       const conditional: Conditional = { type: 'conditional', test, arms: [[], []] }
       add(conditional)
       open.push({ conditional, arm: 0, isChained: isElse !== undefined })

@@ -47,6 +47,7 @@ function callFunction(name: string, parts: readonly string[], scope: Scope): str
     return symbols.create({
       key: `{${symbols.describe(branches.join('|'))}}`,
       title: symbols.list(first)[0]?.title ?? '$(if)',
+      name: symbols.list(first)[0]?.name,
       branches,
     })
   }
@@ -85,9 +86,10 @@ function expandReference(reference: string, scope: Scope): string {
     return symbols.create({
       ...unknown,
       title: `$(${name})`,
+      name,
       branches: unknown.branches.map(branch => expandMake(branch.replace(/^\?=/, ''), scope)),
     })
-  return unknown?.key.startsWith('(') ? symbols.create({ ...unknown, title: `$${name}` }) : text
+  return unknown?.key.startsWith('(') ? symbols.create({ ...unknown, title: `$${name}`, name }) : text
 }
 
 export function expandMake(text: string, scope: Scope): string {

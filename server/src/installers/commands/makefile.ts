@@ -1,5 +1,6 @@
 /** Reads the targets of a Makefile as jobs. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { type Makefile, type MakeStatement, parseMakefile, type Target } from './make-syntax.ts'
@@ -10,8 +11,6 @@ import { negate, Scope } from './scope.ts'
 import { parseEmbeddedScript } from './script.ts'
 import { Shell } from './shell.ts'
 import { START, type Symbols, splitWords } from './symbols.ts'
-
-const MAX_PREREQUISITES = 100
 
 interface Variables {
   scope: Scope
@@ -74,7 +73,7 @@ function listPrerequisites(name: string, { targets }: Makefile): string[] {
     const { prerequisites = [], recipe = [] } = targets.get(next) ?? {}
     const called = recipe.flatMap(({ line }) => splitWords(/(?:\$[({]MAKE[)}]|\bmake) (.*)/.exec(line.text)?.[1] ?? ''))
     for (const needed of [...prerequisites, ...called])
-      if (targets.has(needed) && names.size < MAX_PREREQUISITES) names.add(needed)
+      if (targets.has(needed) && names.size < INPUT_LIMITS.helmCommands.prerequisites) names.add(needed)
   }
   return [...names].slice(1)
 }

@@ -1,6 +1,7 @@
 /** Finds the files and charts that the paths in a command can mean. */
 
 import { folderOfPath } from '../../base/file-names.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { InstallerFiles } from '../installation.ts'
@@ -14,9 +15,6 @@ export interface Paths {
   resolve(path: string, start: string): string | undefined
   findFile(path: string): ChartFile | undefined
 }
-
-/** More variables in one path would make its pattern slow, and would fit almost any file. */
-const MAX_VARIABLES = 3
 
 export const toAbsolute = (folder: string, path: string): string => (/^[/~]/.test(path) ? path : `${folder}/${path}`)
 
@@ -40,12 +38,27 @@ export function createPaths(files: InstallerFiles, file: ChartFile, starts: read
   return { files, starts, resolve, findFile }
 }
 
-/** A pattern with one group for each marker. */
-export function toPattern(path: string, wildcard: string): RegExp | undefined {
+/** The texts around the markers of a path. Undefined if it has so many that it would fit almost any file. */
+function splitAtMarkers(path: string): string[] | undefined {
   const texts = path.split(MARKER)
-  if (texts.length > MAX_VARIABLES + 1) return undefined
-  return new RegExp(`^${texts.map(text => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join(`(${wildcard})`)}$`)
+  return texts.length > INPUT_LIMITS.helmCommands.pathVariables + 1 ? undefined : texts
 }
+
+/** The values between the texts that make up a path. Earlier values are as long as possible. */
+function matchTexts(texts: readonly string[], path: string, isValue: (text: string) => boolean): string[] | undefined {
+  const [first = '', ...others] = texts
+  if (others.length === 0) return path === first ? [] : undefined
+  if (!path.startsWith(first) || !path.endsWith(others.at(-1) ?? '')) return undefined
+  for (let end = path.length; end >= first.length; end--) {
+    const value = path.slice(first.length, end)
+    const later =
+      path.startsWith(others[0] ?? '', end) && isValue(value) && matchTexts(others, path.slice(end), isValue)
+    if (later) return [value, ...later]
+  }
+  return undefined
+}
+
+const isName = (text: string): boolean => text !== '' && !text.includes('/')
 
 /** All folders with a file, each with the YAML files below it. */
 export const indexFolders = memoizeByObject((files: InstallerFiles) => {
@@ -64,15 +77,19 @@ export const indexFolders = memoizeByObject((files: InstallerFiles) => {
 
 /** For each file that fits a path with variables: the values of these variables. */
 export function matchFiles(files: InstallerFiles, path: string): string[][] {
-  const pattern = isKnown(path) ? undefined : toPattern(path, '[^/]+')
-  const candidates = pattern && indexFolders(files).get(folderOfPath(path.slice(0, path.indexOf('\ue010'))))
-  return (candidates ?? []).map(candidate => pattern?.exec(candidate)?.slice(1)).filter(values => values !== undefined)
+  const texts = isKnown(path) ? undefined : splitAtMarkers(path)
+  if (!texts) return []
+  const candidates = indexFolders(files).get(folderOfPath(path.slice(0, path.indexOf('\ue010'))))
+  return (candidates ?? [])
+    .map(candidate => matchTexts(texts, candidate, isName))
+    .filter(values => values !== undefined)
 }
 
 /** The charts that fit a path. A variable at its start can be any folder. */
 export const matchCharts = memoizeByObject((files: InstallerFiles) =>
   memoize((path: string): string[] => {
-    const pattern = toPattern(path, '.*')
-    return [...files.chartFolders].filter(folder => !pattern || pattern.test(folder) || pattern.test(`/${folder}`))
+    const texts = splitAtMarkers(path)
+    const fits = (folder: string): boolean => !texts || matchTexts(texts, folder, () => true) !== undefined
+    return [...files.chartFolders].filter(folder => fits(folder) || fits(`/${folder}`))
   }),
 )

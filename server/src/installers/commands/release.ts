@@ -4,7 +4,7 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
 import type { InstalledRelease, Unknown } from '../installation.ts'
-import { resolveChart } from './chart.ts'
+import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
 import { matchFiles, toAbsolute } from './paths.ts'
 import type { HelmCall, Run } from './programs.ts'
@@ -25,7 +25,7 @@ const isEncrypted = memoizeByObject((file: ChartFile) => /^sops:/m.test(file.tex
 const isOn = ({ value, addedBy }: Flag): boolean =>
   addedBy === undefined && isKnown(value) && !/^(?:false|none)$/.test(value)
 
-export const toLabel = (text: string): string =>
+export const toSuffix = (text: string): string =>
   fileNameOfPath(text.trim())
     .replace(/\.ya?ml$/, '')
     .replace(/^values[.-]/, '')
@@ -54,7 +54,7 @@ function splitByFiles(path: string, run: Run): Split | undefined {
   symbols.budget.spend(fitting.size)
   const fallback = variable.fallback && symbols.withDefaults(variable.fallback)
   const values = new Set([...(fallback && isKnown(fallback) ? [fallback] : []), ...[...fitting].sort()])
-  const options = [...values].map(value => ({ label: value, choices: { [variable.key]: value } }))
+  const options = [...values].map(value => ({ suffix: value, choices: { [variable.key]: value } }))
   return fitting.size > 0 ? { options, isEager: true } : undefined
 }
 
@@ -62,9 +62,9 @@ function splitByBranches(texts: readonly string[], symbols: Symbols): Split | un
   const { split, branches } =
     texts.flatMap(text => symbols.list(symbols.withDefaults(text))).find(value => value.split) ?? {}
   if (!split || split.isEager) return split
-  const options = split.options.map(({ label, choices }, arm) => {
-    const value = toLabel(branches?.[arm] ?? '')
-    return { choices, label: /^(?:then|else|true|\d)$/.test(label) && /^[\w.-]+$/.test(value) ? value : label }
+  const options = split.options.map(({ suffix, choices }, arm) => {
+    const value = toSuffix(branches?.[arm] ?? '')
+    return { choices, suffix: /^(?:then|else|true|\d)$/.test(suffix) && /^[\w.-]+$/.test(value) ? value : suffix }
   })
   return { options }
 }
@@ -109,7 +109,7 @@ function readValues(flags: readonly Flag[], call: HelmCall, start: string, run: 
 }
 
 /** Returns undefined if the command installs nothing. */
-export function readRelease(call: HelmCall, run: Run): ReadRelease | { split: Split } | undefined {
+export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: Split } | undefined {
   const { symbols, paths } = run
   const { flags, name = '', chart: chartWord } = parseArguments(call.words, symbols)
   const isSet = (pattern: RegExp): boolean => flags.some(flag => pattern.test(flag.name) && isOn(flag))
@@ -132,7 +132,7 @@ export function readRelease(call: HelmCall, run: Run): ReadRelease | { split: Sp
     folder: symbols.withDefaults(call.folder),
   }
   const readings = paths.starts.flatMap(start => {
-    const chart = resolveChart({ ...given, start }, run, call.origin.file)
+    const chart = resolveChartArgument({ ...given, start }, run, call.origin.file)
     const read = readValues(flags, call, start, run)
     return chart
       ? [{ chart, ...read, score: (chart.type === 'local' ? 1000 : 0) + read.values.length + (read.split ? 1 : 0) }]

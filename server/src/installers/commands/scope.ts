@@ -74,10 +74,10 @@ export class Scope {
     const eager = this.symbols.list(operands.join('')).find(value => value.split?.isEager)?.split
     if (eager) return { key, ...eager }
     const then = {
-      label: equals?.value ?? 'then',
+      suffix: equals?.value ?? 'then',
       choices: { [key]: 'then', ...(equals && { [equals.key]: equals.value }) },
     }
-    return { key, options: [then, { label: 'else', choices: { [key]: 'else' } }] }
+    return { key, options: [then, { suffix: 'else', choices: { [key]: 'else' } }] }
   }
 
   equals(left: string, right: string): Condition {
@@ -127,7 +127,13 @@ export class Scope {
     const unset = /^\s*-|^\s/.test((a ?? b)?.[0] ?? '') ? [] : [symbols.variable(name)]
     const [first, second] = [a ?? unset, b ?? unset]
     const oneOf = (...branches: string[]): string =>
-      symbols.create({ key: `{${symbols.describe(branches.join('|'))}}`, title: `$${name}`, branches, split: fork })
+      symbols.create({
+        key: `{${symbols.describe(branches.join('|'))}}`,
+        title: `$${name}`,
+        name,
+        branches,
+        split: fork,
+      })
     if (first.length !== 1 || second.length !== 1) {
       const differing = first.findIndex((item, i) => item !== second[i])
       const shared = differing < 0 ? first.length : differing

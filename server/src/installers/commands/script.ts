@@ -1,6 +1,7 @@
 /** Parses shell code, and maps its commands to their places in a file. */
 
 import { type Command, type ParsedScript, parse } from 'unbash'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
@@ -12,8 +13,6 @@ export interface Script {
   tree: ParsedScript
   locate(command: Command): Origin
 }
-
-const MAX_CACHED_SCRIPTS = 2000
 
 export const parseScriptFile = memoizeByObject((file: ChartFile): Script => {
   const text = file.text().replaceAll('\r\n', '\n')
@@ -30,7 +29,7 @@ export const parseScriptFile = memoizeByObject((file: ChartFile): Script => {
   }
 })
 
-const parserOf = memoizeByObject((_: ChartFile) => memoizeLast(parse, MAX_CACHED_SCRIPTS))
+const parserOf = memoizeByObject((_: ChartFile) => memoizeLast(parse, INPUT_LIMITS.helmCommands.cachedScripts))
 
 const findVerbs = (text: string): number[] =>
   [...text.matchAll(/(?<![\w-])(?:install|upgrade)\b/g)].map(match => match.index)

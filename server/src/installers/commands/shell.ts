@@ -262,7 +262,7 @@ export class Shell implements TestContext {
     else {
       const text = expandText(value, this)
       const unknown = scope.symbols.sole(text)
-      const named = unknown && !unknown.split ? scope.symbols.create({ ...unknown, title: `$${name}` }) : text
+      const named = unknown && !unknown.split ? scope.symbols.create({ ...unknown, title: `$${name}`, name }) : text
       scope.set(name, append ? (scope.get(name) ?? '') + text : named)
     }
   }

@@ -3,6 +3,7 @@
  * the shell's parser and word splitting. A job is evaluated again for each value that a marker can have.
  */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
 
 /** Values of variables and arms of branches that one evaluation assumes. */
@@ -10,7 +11,8 @@ export type Choices = Readonly<Record<string, string>>
 
 /** The ways to decide something unknown. An exhaustive split, such as a matrix, is made wherever its value is used. */
 export interface Split {
-  options: readonly { label: string; choices: Choices }[]
+  /** A suffix identifies the installation, as in deploy.sh@prod. It is the chosen value, or "then" or "else". */
+  options: readonly { suffix: string; choices: Choices }[]
   isEager?: boolean | undefined
 }
 
@@ -19,6 +21,8 @@ export interface UnknownValue {
   key: string
   /** It is printed, so it contains no value. */
   title: string
+  /** The variable that has this value, if the key does not name it. */
+  name?: string | undefined
   /** The default, as in ${X:-default}. */
   fallback?: string | undefined
   /** The values that different branches assign. */
@@ -32,8 +36,6 @@ export const HERE = '/\ue013'
 export const START = '/\ue014'
 
 export const MARKER = /\ue010\d+\ue011/g
-const MAX_TEXT_LENGTH = 20_000
-const MAX_DEPTH = 120
 
 export const isKnown = (text: string): boolean => !text.includes('\ue010')
 export const toPlaceholders = (text: string): string => collapsePlaceholders(text.replace(MARKER, PLACEHOLDER))
@@ -55,7 +57,7 @@ export class Budget {
 
   nest<T>(work: () => T): T {
     this.spend(1)
-    if (this.depth > MAX_DEPTH) throw new RangeError('nested too deeply')
+    if (this.depth > INPUT_LIMITS.helmCommands.depth) throw new RangeError('nested too deeply')
     this.depth++
     try {
       return work()
@@ -97,8 +99,8 @@ export class Symbols {
   }
 
   /** The result of a command or an expression, whose source can contain a secret. */
-  computed(source: string, title = 'the output of a command'): string {
-    return this.create({ key: `(${this.describe(source)})`, title })
+  computed(source: string, title = 'the output of a command', name = ''): string {
+    return this.create({ key: `(${this.describe(source)})`, title, name })
   }
 
   /** The unknown value, if the text is nothing else. */
@@ -120,12 +122,15 @@ export class Symbols {
 
   /** A text that does not depend on the numbers of the markers. */
   describe(text: string): string {
-    return text.replace(MARKER, marker => `<${this.values.get(marker)?.key.slice(0, MAX_TEXT_LENGTH / 10)}>`)
+    return text.replace(
+      MARKER,
+      marker => `<${this.values.get(marker)?.key.slice(0, INPUT_LIMITS.helmCommands.valueLength / 10)}>`,
+    )
   }
 
   /** Stops the growth of a variable that is doubled again and again. */
   limit(text: string): string {
     this.budget.spend(text.length / 64)
-    return text.length > MAX_TEXT_LENGTH ? this.computed('too long', 'a very long value') : text
+    return text.length > INPUT_LIMITS.helmCommands.valueLength ? this.computed('too long', 'a very long value') : text
   }
 }

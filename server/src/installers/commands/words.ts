@@ -44,7 +44,12 @@ function applyOperation(part: ParameterExpansionPart, value: string, context: Wo
     if (!unknown) return isEmpty ? '' : operand
     // This idiom expands an array that may be empty.
     if (operand === value) return value
-    return symbols.create({ key: `{${symbols.describe(operand)}|}`, title: unknown.title, branches: [operand, ''] })
+    return symbols.create({
+      key: `{${symbols.describe(operand)}|}`,
+      title: unknown.title,
+      name: parameter,
+      branches: [operand, ''],
+    })
   }
   const hasNoDefault = unknown && !unknown.fallback && !unknown.branches
   const kept = hasNoDefault ? symbols.create({ ...unknown, fallback: operand }) : value
@@ -64,7 +69,9 @@ function expandParameter(part: ParameterExpansionPart, context: WordContext): st
   const index = part.index?.text ?? (/^[@*]$/.test(part.parameter) ? part.parameter : '0')
   const value = part.prefix ? undefined : selectItems(items, index)
   const result = value !== undefined && part.operation ? applyOperation(part, value, context) : value
-  return result ?? context.scope.symbols.computed(`${part.text} ${items.join(' ')}`, `$${part.parameter}`)
+  return (
+    result ?? context.scope.symbols.computed(`${part.text} ${items.join(' ')}`, `$${part.parameter}`, part.parameter)
+  )
 }
 
 function expandPart(part: WordPart, context: WordContext, isSplit: boolean): string {

@@ -1,13 +1,11 @@
 /** Evaluates a template once for each way that its unknown conditions can go, and compares the results. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { isDeepEqual, isDict, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 
 /** Chooses the outcome of an unknown condition. `site` identifies its place in a template. */
 export type Decide = (site: string) => boolean
-
-/** Enough for five independent conditions. With more, nothing about the result is definite. */
-const MAX_OUTCOMES = 32
 
 /** In the first outcome, all conditions are true. */
 export function exploreOutcomes<T>(evaluate: (decide: Decide) => T): { outcomes: T[]; isComplete: boolean } {
@@ -18,7 +16,7 @@ export function exploreOutcomes<T>(evaluate: (decide: Decide) => T): { outcomes:
   for (const choices of queue) {
     const decide = (site: string) => {
       if (!choices.has(site)) {
-        if (queue.length < MAX_OUTCOMES) queue.push(new Map(choices).set(site, false))
+        if (queue.length < INPUT_LIMITS.installers.variants) queue.push(new Map(choices).set(site, false))
         else isComplete = false
         choices.set(site, true)
       }

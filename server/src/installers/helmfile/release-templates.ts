@@ -1,5 +1,6 @@
 /** Completes the item of a release: what it inherits, and the templates in its fields (pkg/state/release.go). */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { failAtLimit, failRendering, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import { NOWHERE } from '../../helm/model/trace.ts'
 import { createDict, createStruct, type Dict, type Item, isDict, isList } from '../../helm/model/value.ts'
@@ -50,9 +51,6 @@ const TEMPLATED_FIELDS = [
   'setTemplate',
 ]
 
-/** Fields can refer to each other, so helmfile renders them until nothing changes, at most this often. */
-const MAX_ROUNDS = 6
-
 function mapTexts(item: Item, change: (text: string) => string): Item {
   spendSteps(1)
   const { value, place } = item
@@ -64,7 +62,7 @@ function mapTexts(item: Item, change: (text: string) => string): Item {
 
 export function renderReleaseFields(scope: Scope, written: Dict, data: Dict, spec: Dict): Dict {
   const release = new Map(written)
-  for (let round = 0, hasChanged = true; hasChanged && round < MAX_ROUNDS; round++) {
+  for (let round = 0, hasChanged = true; hasChanged && round < INPUT_LIMITS.helmfile.rounds; round++) {
     hasChanged = false
     const render = (text: string): string => {
       if (!text.includes('{{')) return text

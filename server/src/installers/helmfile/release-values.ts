@@ -83,7 +83,7 @@ function readSet(scope: Scope, item: Item, isString: boolean): ValuesSource {
   return list.length > 0 ? assign(`{${list.join(',')}}`) : {}
 }
 
-export function readReleaseValues(scope: Scope, release: Dict, data: Dict, skipsMissing: boolean): ValuesSource[] {
+export function readHelmfileValues(scope: Scope, release: Dict, data: Dict, skipsMissing: boolean): ValuesSource[] {
   const readItems = (key: string) =>
     itemsAt(release, key).flatMap((item): ValuesSource | ValuesSource[] => {
       if (item.value === null) return []

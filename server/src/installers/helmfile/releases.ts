@@ -8,7 +8,7 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { InstalledRelease, Unknown } from '../installation.ts'
 import { readRepositories, resolveChart } from './charts.ts'
 import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'
-import { readReleaseValues, type ValuesSource } from './release-values.ts'
+import { readHelmfileValues, type ValuesSource } from './release-values.ts'
 import type { Scope } from './render.ts'
 import { createData, type State, skipsMissingFiles, withValues } from './state.ts'
 import { applyDefaults } from './unknown-values.ts'
@@ -79,7 +79,7 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
   const chart = resolveChart(scope, fields, repositories)
   const patches = listPatches(scope, fields, defaults)
   if (chart.type === 'local' && !scope.lookup.isChart(chart.folder) && patches.length === 0) return []
-  const sources = readReleaseValues(scope, fields, addReleaseData(data, fields, spec), skipsMissingFiles(fields, spec))
+  const sources = readHelmfileValues(scope, fields, addReleaseData(data, fields, spec), skipsMissingFiles(fields, spec))
   const installed = isInstalled(fields, data)
   const switchText = ['installed', 'installedTemplate', 'condition'].map(key => textAt(fields, key)).join()
   const release: InstalledRelease = {

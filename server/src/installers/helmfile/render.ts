@@ -1,5 +1,6 @@
 /** Runs the templates of a helmfile, with the functions that need its files or its state. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { defineFunction, type Functions, type Result, toPlainValue } from '../../helm/functions/signature.ts'
 import { failAtLimit, failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toSprigString } from '../../helm/model/format.ts'
@@ -32,9 +33,6 @@ interface Run extends Scope {
   definitions: ReadonlyMap<string, Template>
   depth: number
 }
-
-/** Deeper calls of `include` and `tpl` are taken for endless recursion. */
-const MAX_DEPTH = 50
 
 export function readInput({ inputs }: Scope, file: ChartFile): string {
   inputs.add(file)
@@ -124,7 +122,8 @@ class FunctionTable extends Map<string, Functions[string]> {
 
 function execute(caller: Run, template: Template, dot: Result): Traced {
   const run = { ...caller, depth: caller.depth + 1 }
-  if (run.depth > MAX_DEPTH) failAtLimit(`templates are nested more than ${MAX_DEPTH} times`)
+  if (run.depth > INPUT_LIMITS.helmfile.depth)
+    failAtLimit(`templates are nested more than ${INPUT_LIMITS.helmfile.depth} times`)
   spendSteps(20)
   const find = (name: string) => findDefinition(run, name)
   return executeTemplate(template, dot, { find, functions: new FunctionTable(run), depth: 0 })

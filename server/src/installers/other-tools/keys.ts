@@ -1,12 +1,10 @@
 /** Lists the keys that values set, as "networkPolicy.enabled". `PLACEHOLDER` stands for keys that cannot be listed. */
 
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { parseSetArgument } from '../../helm/model/set-argument.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
-
-/** Aliases can give a small text any number of keys. */
-const MAX_KEYS = 5_000
 
 export function listKeysOfValues(values: Node | undefined): string[] {
   const root = deref(values)
@@ -15,7 +13,7 @@ export function listKeysOfValues(values: Node | undefined): string[] {
   const keys: string[] = []
   const queue = [{ prefix: '', mapping: root }]
   for (const { prefix, mapping } of queue) {
-    if (keys.length + queue.length > MAX_KEYS) return [PLACEHOLDER]
+    if (keys.length + queue.length > INPUT_LIMITS.installers.keys) return [PLACEHOLDER]
     for (const { key, value } of fieldsOf(mapping).all) {
       const child = deref(value)
       if (child?.type === 'mapping' && hasPlainKeys(child)) queue.push({ prefix: `${prefix}${key}.`, mapping: child })
