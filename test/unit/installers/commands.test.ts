@@ -259,3 +259,33 @@ describe('limits', () => {
     expect(lines.some(line => line.endsWith('?/app'))).toBe(true)
   })
 })
+
+describe('an assignment that may not run is not certain', () => {
+  it.each([
+    ['a while loop', 'while x; do N=b; done'],
+    ['an until loop', 'until x; do N=b; done'],
+    ['an option loop', 'while [ $# -gt 0 ]; do case $1 in --b) N=b; shift;; *) exit 1;; esac; done'],
+    ['a later option', 'f() { while x; do case $1 in --b) N=b;; esac; shift; done; }\nf --a --b'],
+    ['a conditional return', 'f() { x && return; N=b; }\nf'],
+    ['a nested return', 'f() { if x; then if y; then return; fi; fi; N=b; }\nf'],
+    ['a return in a loop', 'f() { for i in 1 2; do x && return; done; N=b; }\nf'],
+    ['a conditional break', 'for i in a b; do N=$i; x && break; done'],
+  ])('%s', (_, text) => {
+    const installations = read(SCRIPT, `N=a\n${text}\n${HELM} -n $N`)
+    expect(installations.map(({ releases }) => releases[0]?.namespace).sort()).toEqual(['a', 'b'])
+  })
+
+  it('is certain again after the function', () => {
+    expect(format(SCRIPT, `N=a\nf() { x && return; y; }\nf\nN=b\n${HELM} -n $N`)).toEqual(['b/app'])
+  })
+})
+
+it('a case arm matches each of its words', () => {
+  const text = `case $1 in prod|production) F=prod;; dev) F=dev;; *) exit 1;; esac\n${HELM} -n $1 -f env/$F.yaml`
+  expect(format(SCRIPT, text)).toEqual([
+    '@prod prod/app env/prod.yaml',
+    '@production production/app env/prod.yaml',
+    '@dev dev/app env/dev.yaml',
+  ])
+  expect(format(SCRIPT, `case $1 in prod|production) ;; *) exit 1;; esac\n${HELM} -n $1`)).not.toEqual(['prod/app'])
+})

@@ -1,6 +1,6 @@
 /** Follows a shell script without executing anything, and records its helm commands. */
 
-import type { AndOr, Assignment, Case, Command, CompoundList, For, If, ParsedScript, Statement } from 'unbash'
+import type { AndOr, Assignment, Case, Command, CompoundList, For, If, ParsedScript, Statement, While } from 'unbash'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { matchPattern, type TestContext, testExpression, testWords } from './conditions.ts'
 import { rootOf, toAbsolute } from './paths.ts'
@@ -21,6 +21,18 @@ import { expandText, expandWords } from './words.ts'
 
 type Node = Statement['command'] | CompoundList
 
+/** The ways to leave a list of commands, ordered by how much they skip. */
+const JUMPS = [undefined, 'continue', 'break', 'return', 'exit'] as const
+type Jump = (typeof JUMPS)[number]
+
+const rankOf = (jump: Jump): number => JUMPS.indexOf(jump)
+
+/** A jump that may have happened. For nested branches, the condition is that of the outermost one. */
+interface PossibleJump {
+  jump: Jump
+  condition: Condition
+}
+
 /** The prefix of the variables that a step writes to $GITHUB_ENV. */
 export const EXPORTED = 'env.'
 const DECLARATIONS = ['export', 'local', 'declare', 'typeset', 'readonly']
@@ -33,10 +45,9 @@ export class Shell implements TestContext {
   /** The functions and sourced files that are running. Recursion is not followed. */
   private readonly active = new Set<string>()
   private locals: Map<string, readonly string[] | undefined> | undefined
-  private jump: 'exit' | 'return' | 'break' | 'continue' | undefined
+  private jump: Jump
+  private possible: PossibleJump | undefined
   private output: string | undefined
-  /** Counts the branches that may have left a function or loop, so that the commands after them are not certain. */
-  private escapes = 0
   private shifted = 0
   private hasUnknownCommand = false
 
@@ -50,7 +61,7 @@ export class Shell implements TestContext {
     this.script = script
     this.runList(script.tree)
     this.script = outer ?? script
-    this.jump = undefined
+    this.endJumps('exit')
   }
 
   /** A library of functions, or a script that calls the function that its argument names, can run any of them. */
@@ -96,13 +107,40 @@ export class Shell implements TestContext {
   }
 
   private inSubshell(work: () => void): void {
+    const { possible } = this
+    this.possible = undefined
     this.scope.isolate(work)
     this.jump = undefined
+    this.possible = possible
+  }
+
+  /** Resumes after the jumps that skip no more than `last`. */
+  private endJumps(last: Jump): void {
+    if (rankOf(this.jump) <= rankOf(last)) this.jump = undefined
+    if (rankOf(this.possible?.jump) <= rankOf(last)) this.possible = undefined
+  }
+
+  /** Runs the items in order. Those after a possible jump run in a branch, so that their effects are not certain. */
+  private runEach<T>(items: readonly T[], work: (item: T) => void, from = 0): void {
+    for (let at = from; at < items.length && !this.jump; at++) {
+      const { possible } = this
+      if (possible) {
+        this.possible = undefined
+        const leave = (): void => {
+          this.jump = possible.jump
+        }
+        this.branch(possible.condition, leave, () => this.runEach(items, work, at))
+        return
+      }
+      work(items[at] as T)
+    }
   }
 
   private runList({ commands }: CompoundList | ParsedScript): Condition {
     let status: Condition = true
-    for (const { command } of commands) if (!this.jump) status = this.runNode(command)
+    this.runEach<Statement>(commands, ({ command }) => {
+      status = this.runNode(command)
+    })
     return status
   }
 
@@ -150,17 +188,14 @@ export class Shell implements TestContext {
         this.runFor(node)
         break
       case 'While':
-        this.runList(node.clause)
-        this.runLoopBody(node.body)
-        // The loop can end before a body that always exits is reached.
-        this.jump = undefined
+        this.runWhile(node)
         break
       case 'Select':
         this.scope.set(node.name.value, undefined)
-        this.runLoopBody(node.body)
+        this.runOptionalLoop(node)
         break
       case 'ArithmeticFor':
-        this.runLoopBody(node.body)
+        this.runOptionalLoop(node)
     }
     this.output = undefined
     return undefined
@@ -172,18 +207,24 @@ export class Shell implements TestContext {
       arm()
       return
     }
-    const jumps: Shell['jump'][] = []
-    const toArm = (work: () => void) => () => {
+    const before = this.possible
+    const arms: (PossibleJump & { possible: PossibleJump | undefined })[] = []
+    const toArm = (work: () => void, when: Condition) => () => {
+      this.possible = undefined
       work()
-      const { jump } = this
-      jumps.push(jump)
+      const { jump, possible } = this
       this.jump = undefined
       // After "return" or "break", the arm's assignments still reach later commands.
+      if (jump !== 'exit') arms.push({ jump, possible, condition: when })
       return jump !== 'exit'
     }
-    this.scope.branch(condition, toArm(then), toArm(otherwise))
-    if (jumps.some(jump => jump && jump !== 'exit')) this.escapes++
-    this.jump = jumps.includes(undefined) ? undefined : (jumps.find(jump => jump !== 'exit') ?? 'exit')
+    this.scope.branch(condition, toArm(then, condition), toArm(otherwise, negate(condition)))
+    this.jump = JUMPS[Math.min(rankOf('exit'), ...arms.map(({ jump }) => rankOf(jump)))]
+    const candidates =
+      arms.length === 1 ? [arms[0]?.possible] : [...arms, ...arms.map(arm => ({ ...arm, jump: arm.possible?.jump }))]
+    this.possible = [before, ...candidates]
+      .filter(candidate => rankOf(candidate?.jump) > rankOf(this.jump))
+      .sort((a, b) => rankOf(b?.jump) - rankOf(a?.jump))[0]
     this.output = undefined
   }
 
@@ -222,33 +263,51 @@ export class Shell implements TestContext {
   private runCase(node: Case, text: string, at: number): void {
     const item = node.items[at]
     if (!item) return
-    const matches = item.pattern.map(pattern => matchPattern(text, expandText(pattern, this), this.scope))
-    // An arm such as "prod|production" is represented by its first value.
-    const condition = matches.includes(true) || (matches.find(match => match !== false) ?? false)
-    this.branch(
-      condition,
-      () => this.runList(item.body),
-      () => this.runCase(node, text, at + 1),
-    )
+    const patterns = item.pattern.map(pattern => expandText(pattern, this))
+    const matches = patterns.map(pattern => matchPattern(text, pattern, this.scope))
+    const open = matches.includes(true) ? [true] : matches.filter(match => match !== false)
+    // The spellings of an option, such as "-n|--namespace", imply no value, so one of them is enough.
+    const conditions = patterns.every(pattern => pattern.startsWith('-')) ? open.slice(0, 1) : open
+    const runFrom = (index: number): void =>
+      this.branch(
+        conditions[index] ?? false,
+        () => this.runList(item.body),
+        () => (index + 1 < conditions.length ? runFrom(index + 1) : this.runCase(node, text, at + 1)),
+      )
+    runFrom(0)
   }
 
   private runFor(node: For): void {
     const name = node.name.value
-    for (const word of node.wordlist?.flatMap(item => expandWords(item, this)) ?? this.read('@')) {
+    this.runEach(node.wordlist?.flatMap(item => expandWords(item, this)) ?? this.read('@'), word => {
       const isRest = this.scope.symbols.sole(word) !== undefined && !this.scope.symbols.sole(word)?.fallback
       const unknown = this.scope.symbols.variable(name)
       this.scope.set(name, isRest || /\{.*[,.].*\}/.test(word) ? unknown : word.replaceAll('*', unknown))
-      if (!this.runLoopBody(node.body)) break
-    }
+      this.runList(node.body)
+      this.endJumps('continue')
+    })
+    this.endJumps('break')
   }
 
-  /** Returns whether the loop continues. */
-  private runLoopBody(body: CompoundList): boolean {
-    const { escapes } = this
-    this.runList(body)
-    const { jump } = this
-    if (jump === 'break' || jump === 'continue' || this.escapes > escapes) this.jump = undefined
-    return jump === undefined || jump === 'continue'
+  private runWhile(node: While): void {
+    this.runList(node.clause)
+    if (!this.jump) this.runOptionalLoop(node)
+  }
+
+  /** Runs a body that may never run. It is only repeated while it shifts known arguments, as an option loop does. */
+  private runOptionalLoop({ body, pos }: { body: CompoundList; pos: number }): void {
+    const countArguments = (): number => this.scope.items('@')?.length ?? 0
+    const repeat = (): void => {
+      let previous = Number.POSITIVE_INFINITY
+      this.runEach(Array.from({ length: Math.max(countArguments(), 1) }), () => {
+        const count = countArguments()
+        if (count < previous && (count > 0 || previous === Number.POSITIVE_INFINITY)) this.runList(body)
+        previous = count
+        this.endJumps('continue')
+      })
+      this.endJumps('break')
+    }
+    this.branch(this.scope.unknown(`${this.script?.id} loop ${pos}`), repeat, () => {})
   }
 
   private assign({ name, value, append, index }: Assignment): void {
@@ -405,13 +464,14 @@ export class Shell implements TestContext {
     this.script = callee.script
     this.active.add(name)
     scope.set('@', words)
-    const { escapes } = this
+    const { possible } = this
+    this.possible = undefined
     this.runNode(callee.body)
-    if (this.escapes > escapes) this.output = undefined
+    this.endJumps('return')
+    this.possible = possible
     for (const [local, items] of saved) scope.set(local, items)
     this.active.delete(name)
     this.locals = locals
     this.script = script
-    if (this.jump !== 'exit' || this.escapes > escapes) this.jump = undefined
   }
 }
