@@ -6,13 +6,9 @@ import { type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../.
 import type { Chart } from '../../helm/render/chart.ts'
 import type { Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import {
-  createOpenChart,
-  defaultReleaseName,
-  describeInstalledRelease,
-  type InstallableChart,
-} from '../charts/chart-target.ts'
+import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
 import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
+import { describeInstalledRelease } from '../charts/describe-release.ts'
 import type { Project } from '../project/project.ts'
 import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases } from '../targets/resource.ts'

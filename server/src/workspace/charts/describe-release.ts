@@ -1,0 +1,36 @@
+/** Formats a release for the line "Assumes". */
+
+import type { Release } from '../../helm/model/types.ts'
+import type { Chart } from '../../helm/render/chart.ts'
+import { relativePath, resolvePath, toFolderPrefix } from '../files/paths.ts'
+
+export const shortenChartPath = (path: string, { folder }: Chart): string =>
+  path.includes('://') ? relativePath(folder, resolvePath(path)) : path.replace(toFolderPrefix(folder), '')
+
+/**
+ * Formats a release as an assumption: "chart shop with values.yaml + prod.yaml, release web, namespace default". `shownSet`
+ * has no secret values (see `maskSetArgument`).
+ */
+export function describeRelease(
+  chart: Chart,
+  files: readonly string[],
+  shownSet: readonly string[],
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+): string {
+  const values = ['values.yaml', ...files.map(path => shortenChartPath(path, chart)), ...shownSet]
+  return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
+}
+
+/** "chart shop as deploy.sh:12 installs it, release web, namespace shop" */
+export const describeInstalledRelease = (
+  chart: Chart,
+  description: string,
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+  shownSet: readonly string[] = [],
+): string =>
+  [
+    `chart ${chart.name} ${description}`,
+    ...shownSet.map(set => `with ${set}`),
+    `release ${name}`,
+    `namespace ${namespace}`,
+  ].join(', ')
