@@ -3,9 +3,12 @@ import { describe, test } from 'vitest'
 import { readHelmfiles } from '../../../server/src/installers/helmfile/read-helmfiles.ts'
 import type { InstalledRelease } from '../../../server/src/installers/installation.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
+import { mutated } from '../../fuzz/mutators.ts'
+import { runsOf, seed } from '../../support/amount.ts'
 import { objectsIn } from '../../support/helm/charts.ts'
 import { ECHO_CHART, readTexts, renderCase, renderEcho, toFiles, toInstallerFiles } from '../../support/helmfile.ts'
 import { HELMFILE_CASES, printExpected } from '../../support/helmfile-cases.ts'
+import { randomFrom } from '../../support/random.ts'
 
 const ROOT = 'helmfile.yaml.gotmpl'
 const WEB = 'releases:\n- name: web\n  chart: ./shop\n'
@@ -202,5 +205,17 @@ describe('helmfiles that cannot be evaluated', () => {
     for (const { files } of HELMFILE_CASES)
       for (const [path, text] of Object.entries(files))
         for (let end = 0; end < text.length; end += 3) readTexts({ ...files, [path]: text.slice(0, end) })
+  })
+
+  test('the releases of a mutated helmfile have an origin in its text', () => {
+    const random = randomFrom(seed)
+    const texts = HELMFILE_CASES.flatMap(({ files }) => Object.values(files))
+    for (const { files } of HELMFILE_CASES)
+      for (const [path, original] of Object.entries(files))
+        for (let round = 0; round < runsOf(200); round++) {
+          const text = mutated(original, random, texts[random(texts.length)] ?? '')
+          for (const { origin } of readTexts({ ...files, [path]: text }).flatMap(({ releases }) => releases))
+            assert.ok(origin.start <= origin.end && origin.end <= origin.file.text().length, text)
+        }
   })
 })
