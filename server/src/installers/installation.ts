@@ -31,6 +31,8 @@ export interface Installation {
   releases: readonly InstalledRelease[]
   /** The parts that can install anything, and that could not be evaluated. */
   unread: readonly Unknown[]
+  /** What other files pass to it. A change can change each unknown value. */
+  calls?: readonly Unknown[] | undefined
   /** True if its own job or script creates its cluster, with kind, k3d or minikube. */
   createsCluster?: boolean | undefined
 }

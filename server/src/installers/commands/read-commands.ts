@@ -3,8 +3,9 @@
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import type { InstallerReader } from '../installation.ts'
+import type { Installation, InstallerReader } from '../installation.ts'
 import { readJobs } from './alternatives.ts'
+import { describeCall } from './callers.ts'
 import { listGitHubJobs } from './github.ts'
 import { listGitLabJobs } from './gitlab.ts'
 import { listMakeJobs } from './makefile.ts'
@@ -44,11 +45,26 @@ const canInstall = memoizeByObject(
   (file: ChartFile) => !file.unreadReason && /helm/i.test(file.text()) && /install|upgrade/.test(file.text()),
 )
 
-export const readHelmCommands: InstallerReader = files =>
-  files.files.flatMap(file => {
-    const format = FORMATS.find(({ pattern }) => pattern.test(file.path))
+function addCalls(installations: Installation[], script: ChartFile, others: readonly ChartFile[]): Installation[] {
+  const name = fileNameOfPath(script.path)
+  const callers = others.filter(file => file !== script && !file.unreadReason && file.text().includes(name))
+  const calls = callers.map(file => ({
+    title: `what ${fileNameOfPath(file.path)} passes`,
+    text: describeCall(file, script),
+  }))
+  const paths = callers.map(({ path }) => path)
+  return installations.map(each => ({ ...each, calls, inputs: [...each.inputs, ...paths] }))
+}
+
+export const readHelmCommands: InstallerReader = files => {
+  const findFormat = (file: ChartFile) => FORMATS.find(({ pattern }) => pattern.test(file.path))
+  const candidates = files.files.filter(findFormat)
+  return candidates.flatMap(file => {
+    const format = findFormat(file)
     if (!format || !canInstall(file)) return []
     const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))
     const paths = createPaths(files, file, [...starts])
-    return readJobs(format.listJobs(file, paths), file, paths)
+    const installations = readJobs(format.listJobs(file, paths), file, paths)
+    return installations.length > 0 ? addCalls(installations, file, candidates) : []
   })
+}

@@ -2,7 +2,7 @@
 
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type Gap, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import type { Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
@@ -10,7 +10,7 @@ import { createOpenChart, defaultReleaseName, type InstallableChart } from '../c
 import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
 import { describeInstalledRelease } from '../charts/describe-release.ts'
 import type { Project } from '../project/project.ts'
-import { inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
+import { inputsOfValues, listUnknownKeys, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
 import type { InstallationIdentity, Target } from '../targets/target.ts'
@@ -51,7 +51,11 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Inst
     description: `as ${fileName}:${line} installs it`,
     findUnknown() {
       const unknown = findDecidingValues(chart, release, fileName)
-      return { unknown, unknownInputs: unknown.length > 0 ? inputsOfDecidingValues(chart, release) : [] }
+      if (unknown.length === 0) return { unknown, unknownInputs: [] }
+      return {
+        unknown,
+        unknownInputs: [...inputsOfDecidingValues(chart, release), ...inputsOfCalls(release, installation)],
+      }
     },
     installer: { editableFile },
     files,
@@ -65,6 +69,10 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Inst
     ],
   }
 }
+
+/** A caller can only change what the command leaves unknown. */
+const inputsOfCalls = ({ values, unknown }: InstalledRelease, { calls = [] }: Installation): GapInput[] =>
+  unknown.length + listUnknownKeys(inputsOfValues(values)).length > 0 ? inputsOfUnknown(calls) : []
 
 export const listValuesPaths = ({ values }: InstalledRelease): string[] =>
   values.flatMap(layer => ('file' in layer ? layer.file.path : []))
@@ -157,7 +165,10 @@ function* buildRelease(resolved: ResolvedRelease, context: InstallationContext):
   }))
 }
 
-function toRemoteGaps({ release, key }: ResolvedRelease, { project, adopted }: InstallationContext): Gap[] {
+function toRemoteGaps(
+  { release, key }: ResolvedRelease,
+  { project, adopted, installation }: InstallationContext,
+): Gap[] {
   const { chart, namespace = 'default', values, unknown, origin } = release
   if (chart.type !== 'remote') return []
   return [
@@ -174,6 +185,7 @@ function toRemoteGaps({ release, key }: ResolvedRelease, { project, adopted }: I
         { name: 'chart', text: `${chart.source?.repository}/${chart.name}` },
         ...inputsOfUnknown(unknown),
         ...inputsOfValues(values),
+        ...inputsOfCalls(release, installation),
       ],
     },
   ]
