@@ -1,6 +1,6 @@
 /** Lists the changed fields that speak of access, and that no analyzer reads. */
 
-import type { Diff, NotCompared } from '../../api/diff.ts'
+import type { Diff, DiffLocation, NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import {
   type Cause,
@@ -23,7 +23,7 @@ import type { DiffSettings } from './settings.ts'
 
 /**
  * Compares objects as the targets build them, and as they are written, because a build skips the files without a kind that
- * it knows. An object that `known` already lists as not compared is left out.
+ * it knows. An object that `known` already lists as not compared is left out, and so is a field that causes one of its connections.
  */
 export function listUnreadFields(
   snapshots: Versions<Snapshot>,
@@ -45,6 +45,7 @@ export function listUnreadFields(
   const listedObjects = new Set(
     known.notCompared.map(({ location }) => `${location?.uri} ${location?.kind} ${location?.name}`),
   )
+  const causes = new Set(known.connections.map(({ location }) => identifyPlace(location)))
   const changes = [...built, ...written].flatMap(findChangedFields)
   return distinctBy(changes, ({ cause: { object }, field }) => `${object.uri} ${object.index} ${object.kind} ${field}`)
     .map(({ cause, field }) => {
@@ -57,7 +58,11 @@ export function listUnreadFields(
       }
     })
     .filter(({ location }) => !listedObjects.has(`${location.uri} ${location.kind} ${location.name}`))
+    .filter(({ location }) => !causes.has(identifyPlace(location)))
 }
+
+const identifyPlace = ({ uri, kind, name, range }: DiffLocation): string =>
+  JSON.stringify([uri, kind, name, range?.start.line])
 
 interface ChangedField {
   cause: Cause
