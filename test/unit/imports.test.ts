@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 /** What the files of a folder may import, next to the same folder: the limits that ARCHITECTURE.md describes. */
 const MAY_IMPORT: Readonly<Record<string, string>> = {
   api: '',
-  base: '',
+  base: 'ignore',
   yaml: 'api base',
   kubernetes: 'api base yaml',
   helm: 'api base yaml kubernetes @noble fflate re2js smol-toml',
@@ -22,7 +22,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   'analyzers/*':
     'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble re2js',
   rules: 'api base kubernetes analyzers',
-  config: 'api base yaml kubernetes request rules',
+  config: 'api base yaml kubernetes request rules minimatch',
   workspace: 'api base yaml helm installers kubernetes objects cluster request analyzers config diff',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers',

@@ -1,6 +1,7 @@
 import { SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import type { CoverageResult, CoverageRow, LogResult } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, renderPageHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
+import { notesHtml, renderPageHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
 
 /** The command that reads audit logs, with the URI of the policy. */
 export const READ_LOG = 'whichrule.showAuditLog'
@@ -9,14 +10,14 @@ export const READ_LOG = 'whichrule.showAuditLog'
 export function renderAuditLogPage(title: string, log: LogResult, nonce: string): string {
   const rows = log.rows.map(({ share, size, events, what, level }) => ({
     look: level === '' ? 'none' : 'all',
-    cells: [what, level, share, size, events].map(escapeHtml),
+    cells: [what, level, share, size, events].map(escapeXml),
   }))
   const body = [
-    `<h1>${escapeHtml(log.title)}</h1>`,
-    notesHtml([...log.problems, ...log.notes].map(escapeHtml)),
+    `<h1>${escapeXml(log.title)}</h1>`,
+    notesHtml([...log.problems, ...log.notes].map(escapeXml)),
     tableHtml(['Rule', 'Level', 'Share', 'Size', 'Events'], rows, 'log'),
     ...(log.suggestions
-      ? [`<p>${escapeHtml(log.suggestions.title)}</p>`, `<pre>${escapeHtml(log.suggestions.yaml)}</pre>`]
+      ? [`<p>${escapeXml(log.suggestions.title)}</p>`, `<pre>${escapeXml(log.suggestions.yaml)}</pre>`]
       : []),
   ]
   return renderPageHtml({ title, nonce, body: body.join('\n') })
@@ -28,18 +29,18 @@ export function renderAuditLogPage(title: string, log: LogResult, nonce: string)
  */
 export function renderCoveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {
   const { summary = title, groups, note } = coverage
-  const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
+  const notes = note === undefined ? [] : [`<p>${escapeXml(note)}</p>`]
   const unloggedGroup = { title: 'Not logged', rows: groups.flatMap(({ rows }) => rows.filter(row => !row.isLogged)) }
   const tables = [unloggedGroup, ...groups.map(group => ({ ...group, rows: group.rows.filter(row => row.isLogged) }))]
     .filter(({ rows }) => rows.length > 0)
-    .map(({ title, rows }) => `<h2>${escapeHtml(title)}</h2>\n${tableHtml(HEADS, rows.map(rowOf), 'levels')}`)
+    .map(({ title, rows }) => `<h2>${escapeXml(title)}</h2>\n${tableHtml(HEADS, rows.map(rowOf), 'levels')}`)
   const address = `command:${READ_LOG}?${encodeURIComponent(JSON.stringify([uri]))}`
   const auditLogLink =
-    uri === undefined ? [] : [`<p><a href="${escapeHtml(address)}">Show what fills an audit log</a></p>`]
+    uri === undefined ? [] : [`<p><a href="${escapeXml(address)}">Show what fills an audit log</a></p>`]
   return renderPageHtml({
     title,
     nonce,
-    body: [`<h1>${escapeHtml(summary)}</h1>`, ...notes, ...auditLogLink, ...tables].join('\n'),
+    body: [`<h1>${escapeXml(summary)}</h1>`, ...notes, ...auditLogLink, ...tables].join('\n'),
   })
 }
 
@@ -47,11 +48,11 @@ const HEADS = ['Operation', 'Logged', 'Rule']
 
 function rowOf({ title, logged, isLogged, rule, request, requests }: CoverageRow) {
   const result = isLogged ? 'match' : 'no-match'
-  const summary = `${escapeHtml(title)} <span class="notes">${escapeHtml(request)}</span>`
+  const summary = `${escapeXml(title)} <span class="notes">${escapeXml(request)}</span>`
   return {
     cells: [
-      `<details><summary>${summary}</summary>${notesHtml(requests.map(escapeHtml))}</details>`,
-      `<b class="${result}">${SIGNS[result]}</b> ${escapeHtml(logged)}`,
+      `<details><summary>${summary}</summary>${notesHtml(requests.map(escapeXml))}</details>`,
+      `<b class="${result}">${SIGNS[result]}</b> ${escapeXml(logged)}`,
       sentencePartHtml(rule),
     ],
   }

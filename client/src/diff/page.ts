@@ -1,8 +1,9 @@
 import { formatFileLine, isTargetEvident, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
 import type { DiffLocation } from '../../../server/src/api/diff.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, renderPageHtml, type SentencePart, sentencePartHtml } from '../page/html.ts'
+import { notesHtml, renderPageHtml, type SentencePart, sentencePartHtml } from '../page/html.ts'
 
 /**
  * Renders the page that shows the effects of the changes since the last commit. `findFile` returns the path of a
@@ -20,18 +21,18 @@ export function renderDiffPage(
   }
   const listHtml = ({ label, items }: NonNullable<Block['list']>) => {
     const names = items.map(({ name, location }) => sentencePartHtml({ ...(location && linkTo(location)), text: name }))
-    return `<p>${escapeHtml(label)}: ${names.join(', ')}</p>`
+    return `<p>${escapeXml(label)}: ${names.join(', ')}</p>`
   }
   const blockHtml = ({ location, targets, lines, list }: Block) => {
     // A file that is in no target has the target "".
     const targetTitles = targets.filter(target => target !== '').map(titleOfTarget)
     const namesTargets = targetTitles.length > 0 && !isTargetEvident(targets, location && findFile(location).path)
     const cause = [
-      location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
+      location && `${escapeXml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && sentencePartHtml(linkTo(location)),
       location?.release &&
-        `from ${escapeHtml(location.release.object)} at ${sentencePartHtml(linkTo(location.release))}`,
-      namesTargets && escapeHtml(`for ${targetTitles.join(', ')}`),
+        `from ${escapeXml(location.release.object)} at ${sentencePartHtml(linkTo(location.release))}`,
+      namesTargets && escapeXml(`for ${targetTitles.join(', ')}`),
     ].filter(Boolean)
     return [
       cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`,
@@ -40,17 +41,17 @@ export function renderDiffPage(
     ]
   }
   const sectionHtml = (sectionBlocks: readonly Block[], tag: 'h2' | 'h3') =>
-    [...groupBy(sectionBlocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))].flatMap(([heading, alike]) => [
+    [...groupBy(sectionBlocks, ({ titles }) => titles.map(escapeXml).join('<br>'))].flatMap(([heading, alike]) => [
       heading && `<${tag}>${heading}</${tag}>`,
       ...alike.flatMap(blockHtml),
     ])
   const body = [
-    `<h1>${escapeHtml(totals)}</h1>`,
-    ...limits.map(line => `<p>${escapeHtml(line)}</p>`),
+    `<h1>${escapeXml(totals)}</h1>`,
+    ...limits.map(line => `<p>${escapeXml(line)}</p>`),
     ...sectionHtml(blocks, 'h2'),
     uncertainBlocks.length > 0 && '<h2>Not certain</h2>',
     ...sectionHtml(uncertainBlocks, 'h3'),
-    notesHtml(notes.map(escapeHtml)),
+    notesHtml(notes.map(escapeXml)),
   ].filter(Boolean)
   return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
@@ -62,9 +63,9 @@ const LOOKS: Readonly<Record<Line['sign'], string>> = { '+': 'opens', '-': 'clos
 
 function lineHtml({ sign, text, danger, gap }: Line): string {
   const parts = [
-    escapeHtml(text),
-    danger && `<strong class="danger">Dangerous: ${escapeHtml(danger)}</strong>`,
-    gap && `<span class="notes">${escapeHtml(gap)}</span>`,
+    escapeXml(text),
+    danger && `<strong class="danger">Dangerous: ${escapeXml(danger)}</strong>`,
+    gap && `<span class="notes">${escapeXml(gap)}</span>`,
   ]
   return `<p class="change"><span class="${LOOKS[sign]}">${sign}</span> <span>${parts.filter(Boolean).join('<br>')}</span></p>`
 }

@@ -1,10 +1,11 @@
 /** Renders proposed edits, with the buttons that apply them. */
 
 import { formatFileLine, withPeriod } from '../../../server/src/api/answer-notes.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { formatQuantity } from '../../../server/src/base/wording.ts'
 import type { AllowResult, EditedFile } from '../../../server/src/lsp/protocol.ts'
 import { shortestUniqueFileNames } from '../base/file-names.ts'
-import { buttonHtml, escapeHtml, foldHtml, sentencePartHtml } from '../page/html.ts'
+import { buttonHtml, foldHtml, sentencePartHtml } from '../page/html.ts'
 
 export type Edit = AllowResult['edits'][number]
 
@@ -25,13 +26,13 @@ interface Hunk {
 
 /** Renders the proposed edits, with the best edit expanded. */
 export function editsHtml({ edits, reason }: AllowResult, commands: EditCommands = EDIT_COMMANDS): string {
-  const reasonHtml = reason ? `<p class="row"><span class="label">${escapeHtml(reason)}</span></p>` : ''
+  const reasonHtml = reason ? `<p class="row"><span class="label">${escapeXml(reason)}</span></p>` : ''
   return edits.map((edit, index) => editHtml(edit, index, commands)).join('') + reasonHtml
 }
 
 /** The steps that an edit leaves to the user. */
 export const adviceHtml = (advice: readonly string[]): string =>
-  advice.map(step => `<p class="row block for-depends"><span class="label">${escapeHtml(step)}</span></p>`).join('')
+  advice.map(step => `<p class="row block for-depends"><span class="label">${escapeXml(step)}</span></p>`).join('')
 
 /**
  * Renders one edit. The buttons come before the diff, so that Apply is never visible without the side effects and
@@ -41,9 +42,9 @@ function editHtml(edit: Edit, index: number, commands: EditCommands): string {
   const [title = '', ...sideEffects] = edit.sentences
   const hunks = listHunks(edit)
   const size = formatQuantity(hunks.flatMap(({ removed, added }) => [...removed, ...added]).length, 'line')
-  const summary = `<span class="label">${escapeHtml(title)}</span> <span class="description">· ${size}</span>`
+  const summary = `<span class="label">${escapeXml(title)}</span> <span class="description">· ${size}</span>`
   const body = [
-    ...sideEffects.map(sentence => `<p class="side-effect">${escapeHtml(withPeriod(sentence))}</p>`),
+    ...sideEffects.map(sentence => `<p class="side-effect">${escapeXml(withPeriod(sentence))}</p>`),
     adviceHtml(edit.advice),
     '<p class="buttons">',
     buttonHtml('Apply', { command: commands.apply, parameters: [index] }),
@@ -65,7 +66,7 @@ function listHunks({ files, objects }: Edit): Hunk[] {
 function listFileHunks({ uri, before: oldText, edits }: EditedFile, name: string): Hunk[] {
   if (oldText === undefined) {
     const added = edits.flatMap(({ newText }) => linesOf(newText))
-    return [{ placeHtml: escapeHtml(`New file ${name}`), removed: [], added }]
+    return [{ placeHtml: escapeXml(`New file ${name}`), removed: [], added }]
   }
   const oldLines = linesOf(oldText)
   return edits.map(({ range, newText }) => {
@@ -109,4 +110,4 @@ function hunkHtml({ placeHtml, removed, added }: Hunk): string {
 
 /** The indentation is an element of its own, so that a long line wraps below its text. */
 const lineHtml = (sign: string, line: string): string =>
-  `<span class="indent">${sign} ${line.slice(0, indentOf(line))}</span>${escapeHtml(line.trimStart())}`
+  `<span class="indent">${sign} ${line.slice(0, indentOf(line))}</span>${escapeXml(line.trimStart())}`

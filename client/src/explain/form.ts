@@ -1,6 +1,6 @@
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import type { FormField } from '../../../server/src/lsp/protocol.ts'
 import type { PageCommand } from '../page/buttons.ts'
-import { escapeHtml } from '../page/html.ts'
 
 export const FORM_COMMANDS = { changeField: 'whichrule.changeField', editText: 'whichrule.explainAgain' } as const
 
@@ -16,8 +16,8 @@ export function formHtml(request: string, fields: readonly FormField[] | undefin
 }
 
 function fieldHtml(field: Pick<FormField, 'label' | 'value' | 'isDefault'>, action: PageCommand): string {
-  const label = escapeHtml(field.label)
-  const value = escapeHtml(field.value)
+  const label = escapeXml(field.label)
+  const value = escapeXml(field.value)
   return [
     `<button type="button" class="field" aria-haspopup="listbox" aria-label="${label}: ${value}" title="${value}" ${actionHtml(action)}>`,
     `<span class="name">${label}</span>`,
@@ -26,4 +26,4 @@ function fieldHtml(field: Pick<FormField, 'label' | 'value' | 'isDefault'>, acti
   ].join('')
 }
 
-const actionHtml = (action: PageCommand): string => `data-action="${escapeHtml(JSON.stringify(action))}"`
+const actionHtml = (action: PageCommand): string => `data-action="${escapeXml(JSON.stringify(action))}"`

@@ -4,10 +4,11 @@
  */
 
 import { RESULT_OF_WORD, SIGNS, TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { adviceHtml } from '../edits/page.ts'
-import { buttonHtml, escapeHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
+import { buttonHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
 import { renderHolders } from '../permissions/page.ts'
 import { buildAnswerContent, type Cause, type FollowUp, type TreeRow, type Verdict } from './content.ts'
 import { canAllow, canLog, type Explained } from './explained.ts'
@@ -82,8 +83,8 @@ function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): stri
   return [
     lacksOpenObject ? '<section class="neutral">' : '<section>',
     `<header class="row"><h1><span class="${result}" aria-hidden="true">${SIGNS[result]}</span> `,
-    `<span class="label"><span class="${result}">${escapeHtml(headline)}</span>${qualifier && ` ${escapeHtml(qualifier)}`}</span></h1>`,
-    `<p class="description">${escapeHtml(about)}</p></header>`,
+    `<span class="label"><span class="${result}">${escapeXml(headline)}</span>${qualifier && ` ${escapeXml(qualifier)}`}</span></h1>`,
+    `<p class="description">${escapeXml(about)}</p></header>`,
     installationsHtml(verdict),
     ...causes.map(cause => causeHtml(cause, result)),
     ...reasonNotes.map(paragraphHtml),
@@ -101,7 +102,7 @@ function installationsHtml({ table, shown }: Verdict): string {
     const result = RESULT_OF_WORD[word]
     const sign = `<span aria-hidden="true">${SIGNS[result]}</span>`
     const links = installationLinksHtml(targets, shown?.name, `installations ${verdict}`)
-    return `<tr><th scope="row" class="${result}">${sign} ${escapeHtml(capitalize(verdict))}</th><td>${links}</td></tr>`
+    return `<tr><th scope="row" class="${result}">${sign} ${escapeXml(capitalize(verdict))}</th><td>${links}</td></tr>`
   })
   return `<table class="installations" aria-label="Verdicts by installation">${rows.join('')}</table>`
 }
@@ -116,8 +117,8 @@ function installationLinksHtml(names: readonly string[], shownName: string | und
 }
 
 function installationLinkHtml(name: string, isShown: boolean): string {
-  const address = escapeHtml(linkToCommand(ANSWER_COMMANDS.chooseInstallation, name))
-  return `<a href="${address}" title="Show the reasons" aria-current="${isShown}">${escapeHtml(titleOfTarget(name))}</a>`
+  const address = escapeXml(linkToCommand(ANSWER_COMMANDS.chooseInstallation, name))
+  return `<a href="${address}" title="Show the reasons" aria-current="${isShown}">${escapeXml(titleOfTarget(name))}</a>`
 }
 
 function causeHtml({ sentence, place }: Cause, result: Verdict['result']): string {
@@ -128,13 +129,13 @@ function causeHtml({ sentence, place }: Cause, result: Verdict['result']): strin
 /** Renders the line with the targets and assumptions, which unfolds to the details. */
 function provenanceHtml({ provenance, details }: Verdict, index: number): string {
   if (details.length > 0)
-    return foldHtml(`notes ${index}`, labelHtml(provenance ?? 'Details'), notesHtml(details.map(escapeHtml)))
+    return foldHtml(`notes ${index}`, labelHtml(provenance ?? 'Details'), notesHtml(details.map(escapeXml)))
   return provenance === undefined ? '' : `<p class="row notes">${labelHtml(provenance)}</p>`
 }
 
 const paragraphHtml = (text: string): string => `<p class="row">${labelHtml(text)}</p>`
 
-const labelHtml = (text: string): string => `<span class="label">${escapeHtml(text)}</span>`
+const labelHtml = (text: string): string => `<span class="label">${escapeXml(text)}</span>`
 
 const ROW_SIGNS: Readonly<Record<TreeRow['sign'], { sign: string; spoken: string }>> = {
   match: { sign: SIGNS.match, spoken: 'matches' },
@@ -164,11 +165,11 @@ function rowHtml(row: TreeRow): string {
   return [
     `<span class="sign-${row.sign}" role="img" aria-label="${spoken}">${sign}</span>`,
     `<span class="label">${rowLinkHtml(row)}</span>`,
-    `<span class="description">${escapeHtml(row.description)}</span>`,
+    `<span class="description">${escapeXml(row.description)}</span>`,
   ].join(' ')
 }
 
 function rowLinkHtml({ label, place, answer }: TreeRow): string {
   if (answer === undefined) return sentencePartHtml({ text: label, ...(place && { place }) })
-  return `<a href="${escapeHtml(linkToCommand(ANSWER_COMMANDS.chooseRequest, answer))}">${escapeHtml(label)}</a>`
+  return `<a href="${escapeXml(linkToCommand(ANSWER_COMMANDS.chooseRequest, answer))}">${escapeXml(label)}</a>`
 }

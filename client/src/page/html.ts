@@ -1,5 +1,6 @@
 import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import type { Range } from '../../../server/src/api/text.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 import { BUTTON_SCRIPT, type PageCommand } from './buttons.ts'
 
@@ -31,7 +32,7 @@ export function renderPageHtml({ title, nonce, body, script = '' }: PageParts): 
 <head>
 <meta charset="UTF-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>${escapeHtml(title)}</title>
+<title>${escapeXml(title)}</title>
 <style nonce="${nonce}">${STYLE}</style>
 </head>
 <body>
@@ -49,7 +50,7 @@ export function tableHtml(
   rows: readonly { cells: readonly string[]; look?: string }[],
   layout: 'words' | 'names' | 'log' | 'levels' = 'words',
 ): string {
-  const head = heads.map(text => `<th scope="col">${escapeHtml(text)}</th>`).join('')
+  const head = heads.map(text => `<th scope="col">${escapeXml(text)}</th>`).join('')
   const cellHtml = (html: string) => `<td>${html}</td>`
   const body = rows.map(({ cells, look = '' }) => `<tr class="${look}">${cells.map(cellHtml).join('')}</tr>`).join('\n')
   return `<table class="${layout}"><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
@@ -67,15 +68,15 @@ export function answerNotesHtml(
 ): string {
   const { notes, hasButton } = withDownloadButton(answerNotes, about, canDownload)
   const button = `<p>${buttonHtml(DOWNLOAD.title, { command: DOWNLOAD.command })}</p>`
-  return (hasButton ? button : '') + notesHtml(notes.map(escapeHtml))
+  return (hasButton ? button : '') + notesHtml(notes.map(escapeXml))
 }
 
 export const sentencePartHtml = ({ text, place }: SentencePart): string =>
-  place ? `<a href="${escapeHtml(linkTo(place))}">${escapeHtml(text)}</a>` : escapeHtml(text)
+  place ? `<a href="${escapeXml(linkTo(place))}">${escapeXml(text)}</a>` : escapeXml(text)
 
 /** A link whose label is its tooltip, and what screen readers say in place of its HTML. */
 export const linkHtml = (html: string, place: NonNullable<SentencePart['place']>, label: string): string =>
-  `<a href="${escapeHtml(linkTo(place))}" title="${escapeHtml(label)}" aria-label="${escapeHtml(label)}">${html}</a>`
+  `<a href="${escapeXml(linkTo(place))}" title="${escapeXml(label)}" aria-label="${escapeXml(label)}">${html}</a>`
 
 const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => linkToCommand(REVEAL, uri, range)
 
@@ -88,21 +89,11 @@ export const linkToCommand = (command: string, ...parameters: unknown[]): string
 
 /** A button that runs a command, which the page's panel or view must list. */
 export const buttonHtml = (title: string, action: PageCommand, look: 'primary' | 'secondary' = 'primary'): string =>
-  `<button type="button" class="${look}" data-action="${escapeHtml(JSON.stringify(action))}">${escapeHtml(title)}</button>`
+  `<button type="button" class="${look}" data-action="${escapeXml(JSON.stringify(action))}">${escapeXml(title)}</button>`
 
 /** A part that the user can unfold. The id finds it again after the page has changed. */
 export const foldHtml = (id: string, summaryHtml: string, bodyHtml: string, isOpen = false): string =>
-  `<details data-id="${escapeHtml(id)}"${isOpen ? ' open' : ''}><summary class="row">${summaryHtml}</summary>${bodyHtml}</details>`
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;',
-}
-
-export const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, char => ENTITIES[char] ?? char)
+  `<details data-id="${escapeXml(id)}"${isOpen ? ' open' : ''}><summary class="row">${summaryHtml}</summary>${bodyHtml}</details>`
 
 const STYLE = `
 body { color: var(--vscode-foreground); font-family: var(--vscode-font-family); font-size: var(--vscode-font-size); overflow-wrap: anywhere; }

@@ -1,8 +1,9 @@
 import { formatBindingVia, formatNamespace, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import type { MarkedPermission } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, linkHtml } from '../page/html.ts'
+import { linkHtml } from '../page/html.ts'
 
 type Entry = MarkedPermission['actions'][number] & { permission: MarkedPermission }
 
@@ -22,7 +23,7 @@ export function renderPermissionMatrix(permissions: readonly MarkedPermission[])
       const rows = [...groupBy(namespaceEntries, titleOf)].sort(
         ([titleA, entriesA], [titleB, entriesB]) => rankOf(entriesA) - rankOf(entriesB) || titleA.localeCompare(titleB),
       )
-      const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeHtml(namespaceLabel)}</th></tr>`
+      const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeXml(namespaceLabel)}</th></tr>`
       return `<tbody>${[head, ...rows.map(([title, row]) => rowHtml(title, row, columns))].join('\n')}</tbody>`
     },
   )
@@ -38,7 +39,7 @@ const rankOf = (row: readonly Entry[]): number => (row.some(({ danger }) => dang
 
 function rowHtml(title: string, row: readonly Entry[], columns: readonly string[]): string {
   const limits = [...new Set(row.flatMap(({ permission }) => permission.limits ?? []))].map(limit => ` (${limit})`)
-  const head = escapeHtml(title + limits.join('')).replaceAll(/\(.*?\)+/g, '<span class="notes">$&</span>')
+  const head = escapeXml(title + limits.join('')).replaceAll(/\(.*?\)+/g, '<span class="notes">$&</span>')
   const cells = columns.map(column => {
     const cellEntries = row.filter(entry => columnOf(entry) === column)
     return `<td>${Array.from(groupBy(cellEntries, ({ verb }) => verb).values(), cellHtml).join(' ')}</td>`
@@ -62,7 +63,7 @@ function cellHtml(grants: readonly Entry[]): string {
       ),
     ),
   ]
-  const name = columnOf(first) === 'other' ? escapeHtml(verb) : ''
+  const name = columnOf(first) === 'other' ? escapeXml(verb) : ''
   const html = [danger && DANGER, name, usageSignHtml(grants)].filter(Boolean).join(' ') || '✓'
   return linkHtml(html, permission, tooltipLines.join('.\n'))
 }

@@ -10,10 +10,11 @@ import {
   withPeriod,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Holder, Holders } from '../../../server/src/api/permissions.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import type { AllowResult, HoldersResult, Limited, PermissionsResult } from '../../../server/src/lsp/protocol.ts'
-import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
+import { answerNotesHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
 import { DANGER, renderPermissionMatrix } from './matrix.ts'
 import { renderAllPaths, renderUserPath } from './paths.ts'
 import { renderUsage, selectLogsHtml } from './usage.ts'
@@ -35,7 +36,7 @@ export function renderPermissionsPage(
   const actions = permissions.flatMap(permission => permission.actions)
   const dangers = [...new Set(actions.flatMap(({ danger }) => danger ?? []))]
   const body = [
-    `<h1>${escapeHtml(title)}</h1>`,
+    `<h1>${escapeXml(title)}</h1>`,
     ...(adminPath ? [renderUserPath(adminPath)] : []),
     actions.length > 0
       ? renderPermissionMatrix(permissions)
@@ -45,7 +46,7 @@ export function renderPermissionsPage(
       ? [`<p>${selectLogsHtml('Find Unused in Audit Logs...')}</p>`]
       : []),
     ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
-    ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeHtml(danger)}.</span></p>`),
+    ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeXml(danger)}.</span></p>`),
     answerNotesHtml(
       [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)],
       notes,
@@ -66,9 +67,9 @@ export function renderHolders(
     ? renderAllPaths({ holders, possibleHolders })
     : holders.length > 0 && holdersHtml(holders)
   return [
-    `<section><h1><span class="label">Who can ${escapeHtml(headline)}</span></h1>`,
+    `<section><h1><span class="label">Who can ${escapeXml(headline)}</span></h1>`,
     ...[absentObject?.sentence, absentObject?.error].flatMap(text =>
-      text ? `<p>${escapeHtml(withPeriod(text))}</p>` : [],
+      text ? `<p>${escapeXml(withPeriod(text))}</p>` : [],
     ),
     mainHtml || `<p>No one, according to ${formatSource(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
@@ -80,7 +81,7 @@ export function renderHolders(
 }
 
 const holderNameHtml = (holder: Holder): string =>
-  `<span class="notes">${escapeHtml(holder.kind)}</span> ${escapeHtml(formatHolderAddress(holder))}`
+  `<span class="notes">${escapeXml(holder.kind)}</span> ${escapeXml(formatHolderAddress(holder))}`
 
 function holdersHtml(holders: readonly Holder[]): string {
   const rows = Array.from(groupBy(holders, holderNameHtml), ([nameHtml, subjectHolders]) => ({
@@ -98,8 +99,8 @@ function grantHtml(holder: Holder): string {
   ]
   const rule = formatGrantingRule(holder)
   const text = scopeParts.filter(Boolean).join(' ')
-  const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${formatBindingVia(holder)}`)
-  return `${link} <span class="notes">${escapeHtml(rule)}</span>`
+  const link = linkHtml(escapeXml(text), holder, `${text}: ${rule}, ${formatBindingVia(holder)}`)
+  return `${link} <span class="notes">${escapeXml(rule)}</span>`
 }
 
 const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
@@ -111,6 +112,6 @@ const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holde
 /** Renders Kubernetes' default grants as one collapsed section, because they do not depend on the files. */
 function foldDefaults(grants: readonly string[]): string {
   if (grants.length === 0) return ''
-  const list = notesHtml(grants.map(grant => `${escapeHtml(grant)}.`))
+  const list = notesHtml(grants.map(grant => `${escapeXml(grant)}.`))
   return `<details class="notes"><summary>Granted in every cluster (${grants.length})</summary>${list}</details>`
 }

@@ -8,8 +8,9 @@ import {
 } from '../../../server/src/api/admin-paths.ts'
 import { withPeriod } from '../../../server/src/api/answer-notes.ts'
 import type { AdminStep, Holders } from '../../../server/src/api/permissions.ts'
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import type { PermissionsResult } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
+import { notesHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
 import { DANGER } from './matrix.ts'
 
 export function renderUserPath({
@@ -19,9 +20,9 @@ export function renderUserPath({
   notes,
 }: NonNullable<PermissionsResult['adminPath']>): string {
   return [
-    `<p class="change">${isCertain ? DANGER : '<b class="sign-depends">?</b>'} <b>${escapeHtml(withPeriod(title))}</b></p>`,
+    `<p class="change">${isCertain ? DANGER : '<b class="sign-depends">?</b>'} <b>${escapeXml(withPeriod(title))}</b></p>`,
     `<ol>${steps.map(step => `<li>${sentencePartHtml(step)}</li>`).join('')}</ol>`,
-    notesHtml(notes.map(note => escapeHtml(withPeriod(note)))),
+    notesHtml(notes.map(note => escapeXml(withPeriod(note)))),
   ].join('\n')
 }
 
@@ -32,9 +33,9 @@ function groupRow(group: PathGroup): { cells: string[] } {
   const { onlyIn } = group.holders[0]
   const shown = listShownSteps(group)
   const stepHtml = (step: AdminStep, i: number) =>
-    `${escapeHtml(formatAdminStep(step, i))} <span class="notes">· ${grantHtml(step)}</span>`
+    `${escapeXml(formatAdminStep(step, i))} <span class="notes">· ${grantHtml(step)}</span>`
   const lines = shown.length > 0 ? shown.map(stepHtml) : group.steps.map(grantHtml)
-  return { cells: [escapeHtml(group.names + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')), lines.join('<br>')] }
+  return { cells: [escapeXml(group.names + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')), lines.join('<br>')] }
 }
 
 /** Returns "" if no one has a path. */
@@ -42,6 +43,6 @@ export const renderAllPaths = (listing: Pick<Holders, 'holders' | 'possibleHolde
   listPathSections(listing)
     .map(
       ({ title, groups }) =>
-        `<h2>${escapeHtml(title)}</h2>\n${tableHtml(['Who', 'How'], groups.map(groupRow), 'names')}`,
+        `<h2>${escapeXml(title)}</h2>\n${tableHtml(['Who', 'How'], groups.map(groupRow), 'names')}`,
     )
     .join('\n')

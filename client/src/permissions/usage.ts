@@ -1,9 +1,10 @@
 /** Renders the part of a user's permissions that compares them with audit logs. */
 
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import type { AllowResult, ReachPart, UsageReport } from '../../../server/src/lsp/protocol.ts'
 import { editsHtml } from '../edits/page.ts'
-import { buttonHtml, escapeHtml, foldHtml, notesHtml, sentencePartHtml } from '../page/html.ts'
+import { buttonHtml, foldHtml, notesHtml, sentencePartHtml } from '../page/html.ts'
 import { UNUSED } from './matrix.ts'
 
 export const USAGE_COMMANDS = {
@@ -31,10 +32,10 @@ export function renderUsage(
     return foldHtml(`unknown ${reason.text}`, summary, listHtml(permissions))
   })
   return [
-    `<section><h2>Audit log: ${escapeHtml(period)}</h2>`,
+    `<section><h2>Audit log: ${escapeXml(period)}</h2>`,
     ...unused.map(part => `<p class="change">${UNUSED} <span>Unused: ${sentencePartHtml(part)}</span></p>`),
     ...(unknown.length > 0 ? ['<h3>Not known</h3>', ...unknownHtml] : []),
-    notesHtml(sentences.map(escapeHtml)),
+    notesHtml(sentences.map(escapeXml)),
     `<p class="buttons">${pruneButton}${selectLogsHtml('Select Other Logs...')}</p>`,
     offer ? editsHtml(offer, USAGE_COMMANDS) : '',
     '</section>',

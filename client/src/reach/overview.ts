@@ -1,6 +1,7 @@
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, linkToCommand, REVEAL } from '../page/html.ts'
+import { linkToCommand, REVEAL } from '../page/html.ts'
 
 /** The command that explains a request, with the URI of the file and the request. */
 export const EXPLAIN = 'whichrule.showWhy'
@@ -13,37 +14,37 @@ export function renderOverview({ sections, denied }: ReachOverview, uri: string)
     const groups = groupBy(rows, ({ heading }) => heading)
     const list = Array.from(groups, ([heading, members]) => renderGroup(heading, members, uri)).join('\n')
     return isFolded
-      ? `<section><details><summary>${escapeHtml(title)}</summary>${list}</details></section>`
-      : `<section><h2>${escapeHtml(title)}</h2>${list}</section>`
+      ? `<section><details><summary>${escapeXml(title)}</summary>${list}</details></section>`
+      : `<section><h2>${escapeXml(title)}</h2>${list}</section>`
   })
   return `<input id="filter" type="search" placeholder="${FILTER_LABEL}" aria-label="${FILTER_LABEL}">
 <p id="matches" class="notes" role="status"></p>
 ${lists.join('\n')}
-<p id="denied">${escapeHtml(denied)}</p>`
+<p id="denied">${escapeXml(denied)}</p>`
 }
 
 function renderGroup(heading: string, rows: readonly ReachOverviewRow[], uri: string): string {
   const items = rows.map(row => renderRow(row, uri)).join('\n')
-  return `<div class="row-group"><h3>${escapeHtml(heading)}</h3><ul class="rows">${items}</ul></div>`
+  return `<div class="row-group"><h3>${escapeXml(heading)}</h3><ul class="rows">${items}</ul></div>`
 }
 
 /** Renders a row of the connection overview. Its sign only repeats the heading, so screen readers skip it. */
 function renderRow(row: ReachOverviewRow, uri: string): string {
   const { type, sign, text, ports, heading, names, pairs } = row
-  const signHtml = type === 'allowed' ? '' : `<span class="sign" aria-hidden="true">${escapeHtml(sign)}</span> `
-  const label = signHtml + escapeHtml(text)
+  const signHtml = type === 'allowed' ? '' : `<span class="sign" aria-hidden="true">${escapeXml(sign)}</span> `
+  const label = signHtml + escapeXml(text)
   const [example] = pairs
   const parts = [
     pairs.length > 1 ? renderMergedPairs(label, row, uri) : `<div>${label}</div>`,
-    ports === '' ? '' : `<span class="port-list">${escapeHtml(ports)}</span>`,
+    ports === '' ? '' : `<span class="port-list">${escapeXml(ports)}</span>`,
     example ? renderExplainLink(example, uri) : '',
   ]
-  return `<li class="row" data-names="${escapeHtml([heading, text, ports, ...names].join(' '))}">${parts.join('')}</li>`
+  return `<li class="row" data-names="${escapeXml([heading, text, ports, ...names].join(' '))}">${parts.join('')}</li>`
 }
 
 function renderMergedPairs(labelHtml: string, { pairs, morePairs }: ReachOverviewRow, uri: string): string {
   const items = pairs.map(
-    pair => `<li class="pair"><a href="${escapeHtml(linkToPair(pair, uri))}">${escapeHtml(pair.text)}</a></li>`,
+    pair => `<li class="pair"><a href="${escapeXml(linkToPair(pair, uri))}">${escapeXml(pair.text)}</a></li>`,
   )
   const more = morePairs > 0 ? `<li class="notes">and ${morePairs} more. Focus on a workload to see its own.</li>` : ''
   return `<details><summary>${labelHtml}</summary><ul>${items.join('')}${more}</ul></details>`
@@ -51,8 +52,8 @@ function renderMergedPairs(labelHtml: string, { pairs, morePairs }: ReachOvervie
 
 function renderExplainLink(pair: ReachPair, uri: string): string {
   const action = pair.request === undefined ? 'Open' : 'Explain'
-  const label = escapeHtml(`${action} ${pair.text}`)
-  return `<a class="explain" href="${escapeHtml(linkToPair(pair, uri))}" title="${label}" aria-label="${label}">${action}</a>`
+  const label = escapeXml(`${action} ${pair.text}`)
+  return `<a class="explain" href="${escapeXml(linkToPair(pair, uri))}" title="${label}" aria-label="${label}">${action}</a>`
 }
 
 const linkToPair = ({ request, place }: ReachPair, uri: string): string =>

@@ -1,12 +1,6 @@
+import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import type { ReachList, ReachResult, ReachRow, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
-import {
-  answerNotesHtml,
-  escapeHtml,
-  linkToCommand,
-  renderPageHtml,
-  sentencePartHtml,
-  tableHtml,
-} from '../page/html.ts'
+import { answerNotesHtml, linkToCommand, renderPageHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
 import { OVERVIEW_STYLE, renderOverview } from './overview.ts'
 import { OVERVIEW_SCRIPT } from './overview-script.ts'
 import { type DiagramScope, FOCUS, formatDiagramScope, listDiagramScopeChoices } from './scopes.ts'
@@ -41,9 +35,9 @@ const foldedNotesHtml = (notes: readonly string[]): string =>
 function focusHtml({ uri, scope: shown, workloads: workloadsResult }: Focus): string {
   const links = listDiagramScopeChoices(workloadsResult).map(({ label, scope }) => {
     const href = linkToCommand(FOCUS, uri, scope)
-    return `<li><a href="${escapeHtml(href)}">${escapeHtml(label)}</a></li>`
+    return `<li><a href="${escapeXml(href)}">${escapeXml(label)}</a></li>`
   })
-  const name = escapeHtml(formatDiagramScope(shown) ?? 'all workloads')
+  const name = escapeXml(formatDiagramScope(shown) ?? 'all workloads')
   return `<details class="focus"><summary>Focus on: <b>${name}</b></summary><ul>${links.join('')}</ul></details>`
 }
 
@@ -65,7 +59,7 @@ function rowsHtml(direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow
 }
 
 const rowOf = ({ ports, with: others, because }: ReachRow) => ({
-  cells: [escapeHtml(ports), escapeHtml(others), because.map(sentencePartHtml).join('')],
+  cells: [escapeXml(ports), escapeXml(others), because.map(sentencePartHtml).join('')],
 })
 
 const STYLE = `

@@ -10,7 +10,7 @@ import { describeFixedSeverity, hasFixedSeverity } from '../rules/severity.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
 import { readExpectSetting } from './expectations.ts'
-import { expandGlobAlternatives } from './glob.ts'
+import { isGlobTooLarge } from './glob.ts'
 import { readTextSettings } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext, unknownKeyFinding } from './reading.ts'
 import { readTargetSetting } from './targets.ts'
@@ -209,13 +209,13 @@ function readIgnore(value: Located, { report }: SettingContext): string[] | unde
   return value.node.items.flatMap((item, i) => {
     const node = deref(item.value)
     const isPattern = node?.type === 'scalar' && node.text !== '' && !node.text.startsWith('!')
-    if (isPattern && expandGlobAlternatives(node.text)) return [node.text]
+    if (isPattern && !isGlobTooLarge(node.text)) return [node.text]
     const place = node ? { node, path: [...value.path, i] } : value
     report(
       invalidSetting(
         place,
         isPattern
-          ? `The braces of this pattern have more than ${INPUT_LIMITS.globAlternatives} combinations. Split it.`
+          ? `This pattern has more than ${INPUT_LIMITS.pathPatternLength} characters, or its braces have more than ${INPUT_LIMITS.globAlternatives} combinations. Split it.`
           : 'A pattern must be a string such as "vendor/**". Negated patterns ("!") are not supported.',
       ),
     )

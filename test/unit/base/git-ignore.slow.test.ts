@@ -94,6 +94,13 @@ test('a later line includes a file of an ignored folder, as in Flux', () => {
 
 test('hostile patterns do not hang or throw', () => {
   const path = `${'a/'.repeat(200)}${'a'.repeat(200)}`
-  for (const pattern of [`${'**/a/'.repeat(100)}b`, `${'*a'.repeat(100)}b`, 'x'.repeat(200_000), '[:'.repeat(100_000)])
+  for (const pattern of [
+    `${'**/a/'.repeat(100)}b`,
+    `${'*a'.repeat(100)}b`,
+    'x'.repeat(200_000),
+    '[:'.repeat(100_000),
+    '[:'.repeat(2_000),
+    '*a'.repeat(2_000).concat('b'),
+  ])
     assert.equal(parseGitIgnore(pattern)(path, false), undefined)
 })

@@ -15,7 +15,7 @@ test('The page about an audit log escapes texts, and shows the suggested rules',
   const html = renderAuditLogPage('Audit log', log, 'n')
   assert.match(html, /get \/&lt;b&gt; by alice/)
   assert.match(html, /<li>a\.log is gone<\/li><li>No event matches rule 2\.<\/li>/)
-  assert.match(html, /<pre> {2}- level: None\n<\/pre>/)
+  assert.match(html, /<pre> {2}- level: None&#10;<\/pre>/)
 })
 
 test('The coverage page only offers to read logs where files can be read', () => {

@@ -16,6 +16,11 @@ const globs: [pattern: string, matching: string[], other: string[]][] = [
   ['{a}', ['{a}'], ['a']],
   ['a{b,c', ['a{b,c'], ['ab']],
   ['[x].yaml', ['[x].yaml'], ['x.yaml']],
+  ['{1..3}', ['{1..3}'], ['2']],
+  ['${a,b}', ['$a'], ['${a,b}']],
+  ['!(a)+(b)\\#', ['!(a)+(b)\\#'], ['b']],
+  ['vendor/**', ['vendor', 'vendor/.a'], ['vendored']],
+  ['**/*.yaml', ['../a.yaml', '../../b/a.yaml'], ['../a.json']],
   ['a.b', ['a.b'], ['aXb']],
 ]
 

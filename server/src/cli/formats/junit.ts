@@ -1,4 +1,5 @@
 import type { Problem } from '../../api/problem.ts'
+import { escapeXml } from '../../base/escape-xml.ts'
 import { groupBy } from '../../base/group-by.ts'
 import {
   type CheckReport,
@@ -85,19 +86,3 @@ function element(name: string, attributes: Record<string, string | number>, clos
   const list = Object.entries(attributes).map(([key, value]) => ` ${key}="${escapeXml(String(value))}"`)
   return `<${name}${list.join('')}${close}>`
 }
-
-/** Characters that XML 1.0 does not allow, not even as references. */
-const NO_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu
-const ENTITIES: Record<string, string> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&apos;',
-  '\t': '&#9;',
-  '\n': '&#10;',
-  '\r': '&#13;',
-}
-
-const escapeXml = (text: string): string =>
-  text.replace(NO_XML, '\ufffd').replace(/[&<>"'\t\n\r]/g, char => ENTITIES[char] ?? char)

@@ -1,7 +1,8 @@
+import { escapeXml } from '../../../base/escape-xml.ts'
 import type { NodeContent } from '../picture/actors.ts'
 import { type DiagramBox, PADDING } from './layout.ts'
 import { LINE, measureText } from './measure.ts'
-import { escapeXml, xmlElement } from './xml.ts'
+import { xmlElement } from './xml.ts'
 
 export const roundToTenth = (value: number): number => Math.round(value * 10) / 10
 

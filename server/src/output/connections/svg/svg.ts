@@ -1,4 +1,5 @@
 import type { Reach } from '../../../api/reach.ts'
+import { escapeXml } from '../../../base/escape-xml.ts'
 import type { NodeContent } from '../picture/actors.ts'
 import { type Band, type BandPeer, buildBands } from '../picture/bands.ts'
 import { formatReachTitle } from '../picture/notes.ts'
@@ -6,7 +7,7 @@ import { formatAllowedPorts, formatVerdictReason, numbersOfAllowingRules } from 
 import { drawArrow, drawPeer, drawTextLine, drawWorkload, roundToTenth } from './draw.ts'
 import { layOutBands, type RowText } from './layout.ts'
 import { LINE, type Size, shortenLabel, wrapText } from './measure.ts'
-import { escapeXml, xmlElement } from './xml.ts'
+import { xmlElement } from './xml.ts'
 
 interface SvgOptions {
   /** The nonce of a page whose content security policy allows no other styles. */
