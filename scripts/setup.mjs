@@ -26,5 +26,5 @@ export function install() {
   const fresh = existsSync(marker) && statSync(marker).mtimeMs >= statSync(`${root}/package-lock.json`).mtimeMs
   if (fresh) return
   console.log('Installing packages...')
-  runNpm('ci --no-audit --no-fund --loglevel=error', { stdio: ['ignore', 'ignore', 'inherit'] })
+  runNpm('ci --ignore-scripts --no-audit --no-fund --loglevel=error', { stdio: ['ignore', 'ignore', 'inherit'] })
 }

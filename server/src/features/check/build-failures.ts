@@ -57,7 +57,8 @@ const indexGapsByFile = memoizeByObject(({ built }: Targets) =>
 function locateFailure(gap: Gap): WrittenSpan | undefined {
   const { cause } = gap
   if (cause.type === 'rejected') return cause.source
-  return cause.type === 'missing' ? cause.listedAt : mistakeOf(gap)?.source
+  if (cause.type === 'missing') return cause.listedAt
+  return cause.type === 'failure' && cause.isInvalidKustomization ? mistakeOf(gap)?.source : undefined
 }
 
 /** Returns undefined for a patch file that may exist, or that a script probably creates. */

@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../analyzers/contract/finding.ts'
-import { once } from '../../base/memoize.ts'
+import { memoize, once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import { type BuiltObject, findBuiltObjects } from '../../workspace/built-objects.ts'
@@ -34,13 +34,20 @@ export function withoutAcceptedOutput(
   document: YamlDocument,
   builds: readonly BuiltObject[],
 ): SourceFinding[] {
-  const isPrinted = createPrintedTest(document, builds)
+  // An audit policy, or an object in a ConfigMap, is printed without being checked.
+  const isPrintedAs = memoize((kind: string | undefined) =>
+    createPrintedTest(
+      document,
+      builds.filter(({ object }) => object.kind === kind && object.outerPath.length === 0),
+    ),
+  )
   const outputRules = new Set(outputFindings.map(({ finding }) => finding.rule))
   const isOverruled = (report: SourceFinding) =>
     report.finding.apiServer &&
+    report.analyzer.storage !== undefined &&
     report.object.document === document &&
     !outputRules.has(report.finding.rule) &&
-    isPrinted(findStartOffset(report))
+    isPrintedAs(report.object.kind)(findStartOffset(report))
   return textFindings.filter(report => !isOverruled(report))
 }
 

@@ -42,6 +42,9 @@ export function withoutTemplateArtifacts(findings: Finding[], object: Kubernetes
 const isFromGuessedTree = (finding: Finding, object: KubernetesObject): boolean =>
   findStartOffset(finding, object) >= (object.document.guessedFrom ?? Number.POSITIVE_INFINITY)
 
+/** An action that prints something at the start of a line, or that indents its output. */
+const PRINTED_STRUCTURE = /^[ \t-]*\{\{-?(?![- ]*(?:if|else|end|with|range|define|\/\*|\$\w* *:?=)\W)|indent\b/m
+
 /**
  * Checks the template again with only the finding's branch, and returns the findings at the same place. A corrected
  * finding has no fixes, because their paths do not fit the guessed tree.
@@ -49,8 +52,8 @@ const isFromGuessedTree = (finding: Finding, object: KubernetesObject): boolean 
 function recheckInOwnBranch(finding: Finding, object: KubernetesObject, variants: Variants): Finding[] {
   const ownBranch = [variants.branchOf(finding)]
   const variant = variants.withBranches(ownBranch)
-  // If one branch is no valid YAML either, an action prints a part of the structure, and only the output can be checked.
-  if (!variant || isFromGuessedTree(finding, variant)) return []
+  // If one branch is no valid YAML either, an action may print a part of the structure. Then only the output can be checked.
+  if (!variant || (isFromGuessedTree(finding, variant) && PRINTED_STRUCTURE.test(object.document.text))) return []
   if (variants.hasFinding(finding, ownBranch)) return [finding]
   return variants
     .findingsOf(variant)
