@@ -32,10 +32,18 @@ export interface AccessField extends Field {
 const ACCESS_KIND =
   /rbac|(?:Cluster|Global)Role|RoleBinding|RoleTemplate|CIDRGroup|NetworkSet|GeneratingPolicy|AuthorizationPolicy|IdentityMapping|AccessEntry|^HelmChart(?:Config)?$/i
 export const ACCESS_KEY = /rbac|rolebinding|clusterrole|roleref|serviceaccount(?:name)?$|networkpolic|impersonat/i
-const ACCESS_TEXT = /\broleRef\b|\brbac\.authorization\.k8s\.io\/v|\bkind"?: *"?\w*NetworkPolicy\b|\bsystem:masters\b/
+export const ACCESS_TEXT =
+  /\broleRef\b|\brbac\.authorization\.k8s\.io\/v|\bkind"?: *"?\w*NetworkPolicy\b|\bsystem:masters\b/
 
 /** The keys of aws-auth, and the flags with which kube-apiserver skips RBAC or admits anonymous users. */
-const AUTHORIZATION_SETTING = /\bmap(?:Roles|Users|Accounts)\b|\b(?:authorization-(?:mode|config)|anonymous-auth)\b/
+export const AUTHORIZATION_SETTING =
+  /\bmap(?:Roles|Users|Accounts)\b|\b(?:authorization-(?:mode|config)|anonymous-auth)\b/
+
+/** The analyzer of kube-apiserver reads a list of arguments, but not a shell's command line. */
+const AUDIT_FLAG_IN_COMMAND =
+  /\bkube-apiserver\s(?:.|(?<=\\)\n){0,5000}?--audit-(?:policy-file|log-path|webhook-config-file)\b/
+
+const SUBJECT_KINDS = ['User', 'Group', 'ServiceAccount']
 
 /** An aggregationRule in another repository can select any other label of a ClusterRole. The analyzer reports "aggregate". */
 const DESCRIPTIVE_LABEL =
@@ -59,12 +67,14 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
   const isCustom = !isWorkload && !hasPassiveKind(object) && isCustomResource(object)
   // A rule that validates roles names their API too.
   const onlySettingsCount = !isWorkload && hasPassiveKind(object)
+  const subjects = new Set(fields.filter(isKindOfSubject).map(identifyParent))
   return fields.flatMap((field): AccessField | AccessField[] => {
     if (isWorkload && isUnresolvedIdentity(field, kind)) return { ...field, countsIf: [] }
     if (OTHER_FIELD.test(field.name)) return []
     if (isCustom && ACCESS_KIND.test(kind))
       return { ...field, text: maskImages(field.text), countsIf: ['added', 'removed'] }
-    if (isCustom && ACCESS_KEY.test(field.name)) return { ...field, countsIf: ['added'] }
+    if (isCustom && (ACCESS_KEY.test(field.name) || subjects.has(identifyParent(field))))
+      return { ...field, countsIf: ['added'] }
     return listAccessTexts(field, onlySettingsCount).map(text => ({
       ...field,
       text,
@@ -72,6 +82,10 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
     }))
   })
 }
+
+const isKindOfSubject = ({ name, text }: Field): boolean => name.endsWith('.kind') && SUBJECT_KINDS.includes(text)
+
+const identifyParent = ({ path }: Field): string => JSON.stringify(path.slice(0, -1))
 
 /** encrypted-changes.ts reports an encrypted one. */
 const isUnresolvedIdentity = ({ name, text, isUnresolved }: Field, kind: string): boolean =>
@@ -86,7 +100,7 @@ function isActiveMetadata({ name, text }: Field, kind: string): boolean {
 
 /** A string can hold many manifests, of which only some speak of access. Audit policies in strings are compared. */
 function listAccessTexts({ name, text }: Field, onlySettingsCount: boolean): string[] {
-  const isSetting = AUTHORIZATION_SETTING.test(name)
+  const isSetting = AUTHORIZATION_SETTING.test(name) || AUDIT_FLAG_IN_COMMAND.test(text)
   return text
     .split(/^---/m)
     .filter(part => isSetting || AUTHORIZATION_SETTING.test(part) || (!onlySettingsCount && ACCESS_TEXT.test(part)))

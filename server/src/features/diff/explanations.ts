@@ -13,6 +13,7 @@ import {
   type Versions,
 } from '../../objects/changes.ts'
 import { type KubernetesObject, readWrittenText } from '../../objects/object.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Targets } from '../../workspace/snapshot/find-targets.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -43,6 +44,7 @@ type Explanation = (draft: Draft, entry: DiffEntry, context: Context) => string[
 
 const EXPLANATIONS: readonly Explanation[] = [
   explainByGap,
+  explainByStandIn,
   explainByLastApplication,
   explainByInstaller,
   explainByUnknownNamespace,
@@ -91,6 +93,21 @@ function explainByGap({ causes: [cause] }: Draft, entry: DiffEntry, { gaps, chan
   return findHidingGaps(cause, gaps, changes)
     .filter(gap => [gap.target, gap.otherTarget].includes(entry.target) || (gap.cause && holdsObject(gap.cause.object)))
     .map(({ reason }) => reason)
+}
+
+/** One version is rendered with the other version's archive, which can read other values. */
+function explainByStandIn({ causes }: Draft, entry: DiffEntry, { gaps }: Context): string[] {
+  // The source of an archive's objects is its entry in Chart.yaml.
+  const isFrom = (dependency: string | undefined, { object }: Cause) =>
+    installedChartOf(object)?.chart.loaded.subcharts.some(
+      ({ name, origin }) =>
+        name === dependency &&
+        object.rendered?.template === origin.file.text() &&
+        object.rendered.sourceLines()[0]?.span.start === origin.start,
+    )
+  return gaps
+    .filter(gap => gap.hasStandIn && gap.target === entry.target && causes.some(cause => isFrom(gap.dependency, cause)))
+    .map(({ dependency }) => `the other version of the dependency ${dependency}`)
 }
 
 /** Without any application, folders count as applied by hand. Nothing says that anyone starts to do that with unchanged files. */

@@ -4,8 +4,9 @@ import type { Diff, NotCompared } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Version, Versions } from '../../objects/changes.ts'
 import { createObjectChanges, formatKindAndName, mapVersions, otherVersion, VERSIONS } from '../../objects/changes.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
-import { resolvePath } from '../../workspace/files/paths.ts'
+import { isInsideFolder, resolvePath } from '../../workspace/files/paths.ts'
 import type { NestedApplication, Root } from '../../workspace/installations/roots.ts'
 import type { Project } from '../../workspace/project/project.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -68,7 +69,38 @@ export function* listSwitchedApplications(
   { completeFolders }: DiffSettings,
 ): Task<NotCompared[]> {
   const nested = (yield* findSwitchedApplications(snapshots)).map(({ item }) => item)
-  return nested.length === 0 && completeFolders ? listAddedOrRemovedApplications(snapshots) : nested
+  if (nested.length > 0) return nested
+  return [...(completeFolders ? listAddedOrRemovedApplications(snapshots) : []), ...(yield* listMovedRoots(snapshots))]
+}
+
+/** Flux applies a root by its folder. If the files lack that setting, another folder can be another cluster. */
+function* listMovedRoots(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
+  const { nameOf, project } = snapshots.after
+  const listKustomizations = (version: Version) =>
+    findChangedFiles(snapshots, version).flatMap(file =>
+      file.objects().filter(object => object.kind === 'Kustomization' && deployerKindOf(object)),
+    )
+  const objects = mapVersions(listKustomizations)
+  const changes = createObjectChanges(objects)
+  const folderOf = ({ uri }: KubernetesObject) => resolvePath(uri, '..')
+  const moves = objects.after.flatMap(object => {
+    const earlier = changes.counterpart('after', object)
+    return earlier && folderOf(earlier) !== folderOf(object) ? { object, earlier } : []
+  })
+  // A folder that is new, while the earlier one is gone, has only been renamed.
+  const hasApplications = (folder: string, { entryFiles }: Project) =>
+    entryFiles().some(path => isInsideFolder(path, folder))
+  const roots = moves.length > 0 ? yield* listRoots(snapshots.after) : []
+  return moves
+    .filter(({ object }) => !roots.some(({ reachedFiles }) => reachedFiles.has(resolvePath(object.uri))))
+    .filter(
+      ({ object, earlier }) =>
+        hasApplications(folderOf(earlier), project()) || hasApplications(folderOf(object), snapshots.before.project()),
+    )
+    .map(({ object, earlier }) => ({
+      target: nameOf(resolvePath(object.uri)),
+      reason: `${formatKindAndName(object)}, which moves from ${nameOf(folderOf(earlier))} to a folder that may be for another cluster`,
+    }))
 }
 
 /** In a part of a repository, an application can seem to be a root, whose folder may be applied by hand without it. */

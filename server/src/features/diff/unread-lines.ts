@@ -1,0 +1,70 @@
+/** Lists the changes that speak of access in files without Kubernetes objects: scripts, Terraform, and the settings of other tools. */
+
+import type { Diff, NotCompared } from '../../api/diff.ts'
+import { isInstallerFileName } from '../../base/file-names.ts'
+import { mapVersions, otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import type { SourceFile } from '../../workspace/files/source-file.ts'
+import { isInstallerOfTest } from '../../workspace/project/test-data.ts'
+import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { ACCESS_TEXT, AUTHORIZATION_SETTING } from './access-fields.ts'
+import { findChangedFiles } from './changed-files.ts'
+import { listEntries } from './merge.ts'
+
+const GRANT = /\bcluster-admin\b|\bcreate +(?:cluster)?role(?:binding)?\b/
+
+/** `unusedFiles` are the changed YAML files that no build reads. A file that `known` already points to is left out. */
+export function listUnreadLines(
+  snapshots: Versions<Snapshot>,
+  unusedFiles: readonly SourceFile[],
+  known: Diff,
+): NotCompared[] {
+  const { nameOf, settings } = snapshots.after
+  const listedPaths = new Set(
+    [...listEntries(known), ...known.notCompared]
+      .flatMap(entry => [entry.location, ...(('relatedLocations' in entry && entry.relatedLocations) || [])])
+      .flatMap(location => (location ? resolvePath(location.uri) : [])),
+  )
+  const installerFiles = VERSIONS.flatMap(version => findChangedFiles(snapshots, version)).filter(
+    ({ path }) => isInstallerFileName(path) && !snapshots.after.project().charts.isOfChart(path),
+  )
+  const paths = new Set([...installerFiles, ...unusedFiles].map(({ path }) => path))
+  return [...paths]
+    .filter(path => !listedPaths.has(path) && !isInstallerOfTest(path, settings))
+    .flatMap(path => {
+      const word = findChangedWord(mapVersions(version => snapshots[version].project().fileAt(path)?.text() ?? ''))
+      // The line itself can have a secret.
+      return word
+        ? { target: nameOf(path), reason: `a line with "${word}" in ${nameOf(path)}, which is not evaluated` }
+        : []
+    })
+}
+
+/** Removing a grant opens nothing, but removing a setting can. */
+function findChangedWord(texts: Versions<string>): string | undefined {
+  const patterns = { before: [AUTHORIZATION_SETTING], after: [AUTHORIZATION_SETTING, GRANT, ACCESS_TEXT] }
+  if (!VERSIONS.some(version => patterns[version].some(pattern => pattern.test(texts[version])))) return undefined
+  const statements = mapVersions(version => new Set(splitStatements(texts[version])))
+  return VERSIONS.flatMap(version =>
+    [...statements[version]]
+      .filter(statement => !statements[otherVersion(version)].has(statement))
+      .flatMap(statement => patterns[version].flatMap(pattern => pattern.exec(statement)?.[0] ?? [])),
+  ).at(-1)
+}
+
+/** Splits a text into lines without comments and layout. A continued line, or a here-document, stays in one piece. */
+function splitStatements(text: string): string[] {
+  const statements: string[][] = []
+  let endWord: string | undefined
+  for (const written of text.replaceAll(/\\\r?\n/g, ' ').split('\n')) {
+    const line = written
+      .replaceAll(/\s+/g, ' ')
+      .trim()
+      .replace(/(?:^| )(?:#|\/\/ ).*/, '')
+    if (endWord === undefined) statements.push([])
+    if (line !== '') statements.at(-1)?.push(line)
+    if (endWord === undefined) endWord = /(?<!<)<<-? ?["']?([A-Za-z_]\w*)/.exec(line)?.[1]
+    else if (line === endWord) endWord = undefined
+  }
+  return statements.map(lines => lines.join('\n'))
+}
