@@ -2,7 +2,9 @@
 
 import { isGoFile, isGoSource } from '../../base/file-names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { isIgnoredInRepository } from '../../workspace/dependents/configurations.ts'
+import { isInsideFolder, joinPath, listAncestorFolders, resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findGeneratedRole, hasMarkersWithoutRole, looksGenerated } from '../markers/generated-roles.ts'
@@ -24,12 +26,28 @@ const CONTENT_LINE = /^(?!---)[ \t]*[^#\s]/m
 export function isMarkedAsGenerated(uri: string, snapshot: Snapshot): boolean {
   const text = snapshot.files.get(uri)?.text() ?? ''
   const topComments = text.slice(0, CONTENT_LINE.exec(text)?.index)
-  if (GENERATED_LINE.test(text) || GENERATED_COMMENT.test(topComments)) return true
+  if (GENERATED_LINE.test(text) || GENERATED_COMMENT.test(topComments) || isVendored(uri, snapshot)) return true
   // Without its chart, such output is usually maintained by hand.
   const template = HELM_SOURCE.exec(topComments)?.[1]
   if (template === undefined) return false
   const files = [...snapshot.files.values(), ...(snapshot.settings.findWorkTree?.(uri)?.scan().files ?? [])]
   return files.some(({ path }) => `/${path}`.endsWith(`/${template}`))
+}
+
+/** `vendir sync` replaces each folder that a vendir.yml lists, unless it is `manual`. */
+function isVendored(uri: string, { project }: Snapshot): boolean {
+  const path = resolvePath(uri)
+  return listAncestorFolders(path).some(folder => {
+    const [first] = project().fileAt(joinPath(folder, 'vendir.yml'))?.stream().documents ?? []
+    return createReader(first?.document.root, [])
+      .structs('directories')
+      .some(directory =>
+        directory
+          .structs('contents')
+          .filter(content => !content.keys().includes('manual'))
+          .some(content => isInsideFolder(path, joinPath(folder, `${directory.text('path')}/${content.text('path')}`))),
+      )
+  })
 }
 
 /** Whether an object is in a generated file. controller-gen does not mark the file of a role. */

@@ -72,5 +72,5 @@ export function buildAbsentSubjectCandidateEdits(
   }
   // A binding that has the absent account's name is deleted together with that account, if it exists.
   const edits = isNamedAfterSubject(mistake, account) ? [newBinding, newSubject] : [newSubject, newBinding]
-  return edits.map(edit => ({ ...edit, advice }))
+  return edits.map(edit => ({ ...edit, advice, correction: { mayClose: () => false, mayBeForOtherAccount: true } }))
 }

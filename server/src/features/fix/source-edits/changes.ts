@@ -23,12 +23,18 @@ import {
   isInRangeLoop,
 } from './template.ts'
 
+/** The rendered objects whose template expressions a change can copy. */
+interface TemplateModels {
+  namedObjects?: readonly KubernetesObject[]
+  workloads?: readonly KubernetesObject[]
+}
+
 /** Returns the file edits for the changes of an object, or [] if any change has no editable source. */
 export function writeChanges(
   built: KubernetesObject,
   given: readonly Change[],
   snapshot: Snapshot,
-  namedObjects: readonly KubernetesObject[] = [],
+  models: TemplateModels = {},
 ): FileEdit[] {
   const changes = given.map(change =>
     'value' in change ? { ...change, value: withoutAddedLabels(change.value, built) } : change,
@@ -38,7 +44,7 @@ export function writeChanges(
   if (!built.rendered.release) return []
   if (changes.some(change => extendsConditionalItem(built, change, snapshot))) return []
   const byPlace = groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
-  const edits = Array.from(byPlace.values(), samePlace => editChartSources(built, samePlace, snapshot, namedObjects))
+  const edits = Array.from(byPlace.values(), samePlace => editChartSources(built, samePlace, snapshot, models))
   return edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
@@ -97,7 +103,7 @@ function editChartSources(
   renderedObject: KubernetesObject,
   changes: readonly Change[],
   snapshot: Snapshot,
-  namedObjects: readonly KubernetesObject[],
+  { namedObjects = [], workloads }: TemplateModels,
 ): FileEdit[] {
   const [first] = changes
   if (!first) return []
@@ -117,7 +123,7 @@ function editChartSources(
   const key = previousItem ?? findKeyInTemplate(renderedObject, isScalarItem ? path.slice(0, -1) : path, snapshot)
   if (!key || isInRangeLoop(key)) return []
   const neighbors = namedObjects.filter(object => installedChartOf(object) === installedChartOf(renderedObject))
-  const { hide, reveal } = createReleaseNameMask([renderedObject, ...neighbors], key, snapshot)
+  const { hide, reveal } = createReleaseNameMask([renderedObject, ...neighbors], key, snapshot, workloads)
   const pathOfValue = (change: Change) => (change.op === 'insert' ? [...path, change.key] : path)
   const maskedChanges = changes.map(change =>
     'value' in change ? { ...change, value: hide(change.value, pathOfValue(change)) } : change,

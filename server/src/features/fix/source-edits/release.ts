@@ -17,19 +17,22 @@ import { findEnclosingBlocks, findKeyInTemplate, type TemplateKey } from './temp
 /**
  * Lets new YAML contain template expressions such as {{ .Release.Name }}, which the YAML printer cannot print. `hide`
  * replaces release-specific values with placeholders, and `reveal` replaces the placeholders in the printed text with
- * the expressions.
+ * the expressions. `workloads` can show how the chart prints the labels of a peer.
  */
 export function createReleaseNameMask(
   neighbors: readonly KubernetesObject[],
   insertionKey: TemplateKey,
   snapshot: Snapshot,
+  workloads: readonly KubernetesObject[] = [],
 ) {
   const installedChart = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
   const expressions: string[] = []
   const createPlaceholder = (part: string) => `template-part-${expressions.push(part) - 1}`
   const hideString = (text: string, keys: Path): string => {
+    const peers =
+      keys.at(-2) === 'matchLabels' ? workloads.filter(each => installedChartOf(each) === installedChart) : []
     const neighborExpression = hasRootScope(insertionKey)
-      ? neighbors.map(neighbor => findNeighborExpression(text, keys, neighbor, snapshot)).find(Boolean)
+      ? [...neighbors, ...peers].map(neighbor => findNeighborExpression(text, keys, neighbor, snapshot)).find(Boolean)
       : undefined
     const part =
       neighborExpression ??
