@@ -10,6 +10,9 @@ import { parseStream } from '../../yaml/parse/stream.ts'
 import { listAncestorFolders } from '../files/paths.ts'
 import type { Charts } from './find-charts.ts'
 
+/** Most JSON files are something else, so their name must say "values". */
+const VALUES_FILE = /\.ya?ml$|\bvalues(?!\.schema\.)\b[^/]*\.json$/
+
 /**
  * Guesses whether a file is a values file of a chart. Inside the chart's folder, the chart must read at least one of
  * its top-level keys. Outside all charts, it must read more than half, unless the file is named after it.
@@ -21,7 +24,7 @@ export function isValuesFileOf(
   isNamedAfterChart = false,
 ): boolean {
   const { path } = file
-  if (!/\.ya?ml$/.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
+  if (!VALUES_FILE.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
   const chartAround = listAncestorFolders(path).find(folder => charts.folders.has(folder))
   if (chartAround === undefined) return findShareOfKeys(chart, file) > (isNamedAfterChart ? 0 : 1 / 2)
   return chartAround === chart.folder && findShareOfKeys(chart, file) > 0

@@ -166,7 +166,9 @@ function* findCompatibleGroups(groups: readonly Group[], most: number): Task<Gro
 
 const countParts = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)
 
-const findLargest = (groups: readonly Group[]) => groups.toSorted((a, b) => countParts(b) - countParts(a))[0]
+/** Among equals, one root is a better name than a folder of loose applications. */
+const findLargest = (groups: readonly Group[]) =>
+  groups.toSorted((a, b) => countParts(b) - countParts(a) || a.entries.length - b.entries.length)[0]
 
 const listEntries = (groups: readonly Group[]): Entry[] => [...new Set(groups.flatMap(({ entries }) => entries))]
 

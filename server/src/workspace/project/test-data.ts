@@ -32,10 +32,16 @@ export const isTestValuesFile = (path: string, settings: TestDataSettings): bool
 
 /** A folder such as envs/test/ is a real environment. */
 const TEST_OR_EXAMPLE =
-  /(?:^|[/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata)(?:$|[/._@-])|(?:^|(?<!\b(?:envs?|environments?|stages?))\/)test\//i
+  /(?:^|[/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata)(?:$|[/._@-])|(?:^|(?<!\b(?:envs?|environments?|stages?|clusters?))\/)(?:[^/]*[_-])?test\//i
+
+/** A job such as deploy-and-smoke installs something before it tests that. */
+const LATER_STEP = /[_-](?:and|then)[_-][^/@]*/g
 
 /** Whether the path of an installer, with the name of its job, says that it only installs for a test or an example. */
 export function isInstallerOfTest(name: string, { repository = '', namedPaths = [] }: TestDataSettings): boolean {
   const folders = [repository, ...namedPaths].filter(folder => isInsideFolder(name, folder))
-  return folders.every(folder => TEST_OR_EXAMPLE.test(name.slice(toFolderPrefix(folder).length))) && folders.length > 0
+  return (
+    folders.every(folder => TEST_OR_EXAMPLE.test(name.slice(toFolderPrefix(folder).length).replace(LATER_STEP, ''))) &&
+    folders.length > 0
+  )
 }

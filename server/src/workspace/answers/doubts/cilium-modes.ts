@@ -1,16 +1,21 @@
 /** Detects the options of Cilium that change what a policy does. */
 
+import { toPodsParticipant } from '../../../analyzers/contract/reads.ts'
 import type { ConnectionOutcome, Remedy } from '../../../api/explanation.ts'
+import type { End } from '../../../api/request.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { CONFIG_FILE } from '../../../config/config.ts'
+import { isPodsEnd } from '../../../request/line/connection.ts'
+import { isWellKnownName } from '../../../request/line/well-known-ends.ts'
 import { lineAt, lineStartsOf } from '../../../yaml/lines.ts'
 import { relativePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
+import { listNetworkPolicies } from '../../target-selection/policies.ts'
 import { createRepetitionTest } from '../../targets/conflicts.ts'
 import { isEntryPoint, type Target } from '../../targets/target.ts'
-import { type QueryContext, readConnection } from '../context.ts'
+import { type QueryContext, readConnection, type SnapshotQuery } from '../context.ts'
 import type { Condition, Row } from '../rows.ts'
 import { isSamplePath } from '../telling-names.ts'
 
@@ -19,6 +24,10 @@ interface Mode {
   setting: RegExp
   title: string
   changes(outcome: ConnectionOutcome): boolean
+  /** If set, the option only matters if a network policy has this text. */
+  policyText?: RegExp
+  /** If true, the option cannot matter between pods of the files. */
+  isAboutNodes?: boolean
 }
 
 const IGNORE_FILE: Remedy = {
@@ -44,6 +53,19 @@ const MODES: readonly Mode[] = [
     title: 'enforcement mode "always"',
     // It also isolates the pods that no policy selects.
     changes: ({ allowed, defaultAllow }) => allowed === true && defaultAllow.length > 0,
+  },
+  {
+    setting: /cluster-name["']?: *["']?(?!default\b)\w/g,
+    title: 'cluster name',
+    changes: ({ defaultAllow }) => defaultAllow.length < 2,
+    policyText: /io\.cilium\.k8s\.policy\.cluster["']?: *["']?default\b/,
+  },
+  {
+    setting: /(?:policyCIDRMatchMode|policy-cidr-match-mode)["']?:\s*(?:[[-] *)?["']?nodes\b/g,
+    title: 'option to match nodes by address',
+    changes: isDenied,
+    policyText: /CIDR|ipBlock/,
+    isAboutNodes: true,
   },
 ]
 
@@ -76,13 +98,27 @@ export function* findCiliumModes<T>({ snapshot, query }: QueryContext<T>, row: R
   const isList = query.type === 'list' && query.analyzer.id === 'network-policy'
   // An observed denial shows that the policies are enforced.
   if (outcome ? query.isObserved && isDenied(outcome) : !isList) return []
-  const settings = snapshot.memo(listSettings).filter(({ mode }) => !outcome || mode.changes(outcome))
+  const settings = snapshot
+    .memo(listSettings)
+    .filter(({ mode }) => (!outcome || mode.changes(outcome)) && canMatter(mode, query, row.cluster.targets))
   if (settings.length === 0) return []
   const canShareCluster = yield* createSharingTest(snapshot, row.cluster.targets)
   const setting = settings.find(({ path }) => canShareCluster(path))
   if (!setting) return []
   const reason = `Cilium's ${setting.mode.title} (${snapshot.nameOf(setting.path)}:${setting.line})`
   return [{ reason, keepsVerdict: true, remedy: IGNORE_FILE }]
+}
+
+const isWorkloadEnd = (end: End): boolean => isPodsEnd(end) && !isWellKnownName(toPodsParticipant(end))
+
+function canMatter<T>(
+  { policyText, isAboutNodes }: Mode,
+  query: SnapshotQuery<T>,
+  targets: readonly Target[],
+): boolean {
+  if (isAboutNodes && (query.type !== 'connection' || [query.request.from, query.request.to].every(isWorkloadEnd)))
+    return false
+  return !policyText || targets.flatMap(listNetworkPolicies).some(({ document }) => policyText.test(document.text))
 }
 
 /** Without an entry point, any file can share the cluster, unless it is a sample or belongs to an alternative such as another overlay. */

@@ -4,10 +4,13 @@ import { CHART_FILE, isTerraformModuleFile } from '../../../base/file-names.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
 import { isChart } from '../../charts/chart-target.ts'
 import { createDependentsFinder, type Dependents } from '../../dependents/dependents.ts'
+import { isYamlPath, mayHaveApplication } from '../../dependents/references.ts'
 import { mayInstallCharts } from '../../files/deployers.ts'
 import { isInsideFolder, resolvePath } from '../../files/paths.ts'
+import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { selectTargets } from '../../target-selection/clusters.ts'
+import { isEntryPoint } from '../../targets/target.ts'
 import { createQueryContext, type QueryContext, toSelectionQuery } from '../context.ts'
 import { evaluateRows } from '../evaluate-rows.ts'
 import { createRemedy } from '../readings/reading.ts'
@@ -30,7 +33,7 @@ export function* findOutsideInstallers<T>(context: QueryContext<T>, row: Row<T>)
   return [{ reason, unread: reason, keepsVerdict: true, remedy, outsideInstaller: differing.name }]
 }
 
-/** This only reads the scripts of the repository, so that one without installers is not searched. */
+/** This only searches texts, so that a repository without installers is not built. */
 export function hasOutsideInstaller({ files, settings }: Snapshot): boolean {
   const { repository, namedPaths = [], targets } = settings
   if (repository === undefined || targets || namedPaths.some(path => isInsideFolder(repository, path))) return false
@@ -38,13 +41,17 @@ export function hasOutsideInstaller({ files, settings }: Snapshot): boolean {
   const workTree = settings.findWorkTree?.(firstUri)
   if (!workTree?.hasGit) return false
   const names = new Set(Array.from(files.keys(), workTree.nameOf))
-  return workTree.scan().files.some(file => !names.has(file.path) && mayInstallCharts(file))
+  const mayInstall = (file: SourceFile) =>
+    mayInstallCharts(file) || (isYamlPath(file.path) && mayHaveApplication(file.text()))
+  return workTree.scan().files.some(file => !names.has(file.path) && mayInstall(file))
 }
 
 function* listInstalledRows<T>({ query, options }: QueryContext<T>, { snapshot }: Dependents): Task<Row<T>[]> {
   const selection = yield* selectTargets(snapshot, toSelectionQuery(query), options)
   if (selection.isEmpty) return []
-  const installed = selection.clusters.filter(({ targets }) => targets.some(({ installation }) => installation))
+  const installed = selection.clusters.filter(({ targets }) =>
+    targets.some(target => target.installation || isEntryPoint(target)),
+  )
   const context = createQueryContext(snapshot, { ...selection, clusters: installed }, query, options)
   return installed.length > 0 ? yield* evaluateRows(context, installed) : []
 }
