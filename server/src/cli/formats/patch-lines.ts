@@ -7,7 +7,7 @@ import { createReader } from '../../objects/struct-reader.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
-import type { MappingNode, Node, Span } from '../../yaml/tree.ts'
+import type { Item, MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { listMappings } from '../../yaml/walk.ts'
 import { isConfidential } from './confidential.ts'
 
@@ -21,6 +21,7 @@ interface FileLine {
   /** With its line break. */
   text: string
   part: Part | undefined
+  isConfidential: boolean
   hasSecretData: boolean
 }
 
@@ -30,6 +31,8 @@ export interface PatchLine {
   text: string
   /** Its parts in the versions that have the line. */
   parts: Part[]
+  /** It may have a secret value, so it is only shown if it changes. */
+  isConfidential: boolean
   hasSecretData: boolean
 }
 
@@ -45,7 +48,13 @@ export function compareLines(uri: string, before: string, after: string): PatchL
       const newLine = removed ? undefined : newQueue.next().value
       const parts = [oldLine?.part, newLine?.part].filter(part => part !== undefined)
       const changeSign = added ? '+' : '-'
-      return { sign: added || removed ? changeSign : ' ', text, parts, hasSecretData: !!oldLine?.hasSecretData }
+      return {
+        sign: added || removed ? changeSign : ' ',
+        text,
+        parts,
+        isConfidential: !!(oldLine?.isConfidential || newLine?.isConfidential),
+        hasSecretData: !!oldLine?.hasSecretData,
+      }
     }),
   )
 }
@@ -55,7 +64,7 @@ export function compareLines(uri: string, before: string, after: string): PatchL
  * line break becomes an added line instead, which gives the same bytes.
  */
 function splitBeforeAppendedBreak(lines: FileLine[], oldLastLine: FileLine | undefined): FileLine[] {
-  if (!oldLastLine?.part?.isConfidential || oldLastLine.text.endsWith('\n')) return lines
+  if (!oldLastLine?.isConfidential || oldLastLine.text.endsWith('\n')) return lines
   const index = lines.findLastIndex(({ text }) => text.replace(/\r?\n$/, '') === oldLastLine.text)
   const line = lines[index]
   if (!line || line.text === oldLastLine.text) return lines
@@ -67,13 +76,55 @@ function splitBeforeAppendedBreak(lines: FileLine[], oldLastLine: FileLine | und
 function readFileLines(uri: string, fileText: string): FileLine[] {
   const documents = isGoFile(uri) ? [] : parseStream(fileText).documents
   const parts = [{ start: 0, isConfidential: !isGoFile(uri) }, ...documents.flatMap(place => listParts(uri, place))]
-  const secrets = documents.flatMap(listSecretSpans).sort((a, b) => a.start - b.start)
+  const touchesSecret = createSpanTest(documents.flatMap(listSecretSpans))
+  const touchesSetting = createSpanTest(documents.flatMap(listSettingSpans))
   return Array.from(fileText.matchAll(/[^\n]+\n?|\n/g), ({ 0: text, index }) => {
     const last = index + text.length - 1
-    const secret = secrets[findLastIndexBefore(secrets, last)]
-    const hasSecretData = secret !== undefined && secret.start <= last && secret.end > index
-    return { text, part: parts[findLastIndexBefore(parts, last)], hasSecretData }
+    const part = parts[findLastIndexBefore(parts, last)]
+    const isConfidential = !!part?.isConfidential || touchesSetting(index, last)
+    return { text, part, isConfidential, hasSecretData: touchesSecret(index, last) }
   })
+}
+
+/** Creates a test for whether a span has any of the offsets from `first` to `last`. */
+function createSpanTest(spans: readonly Span[]): (first: number, last: number) => boolean {
+  // Spans can be nested, so each one is extended to the furthest end before it.
+  let furthestEnd = 0
+  const sorted = spans
+    .toSorted((a, b) => a.start - b.start)
+    .map(({ start, end }) => {
+      furthestEnd = Math.max(furthestEnd, end)
+      return { start, end: furthestEnd }
+    })
+  return (first, last) => {
+    const span = sorted[findLastIndexBefore(sorted, last)]
+    return span !== undefined && span.start <= last && span.end > first
+  }
+}
+
+/** The fields in which a container gets passwords and tokens, and kubectl's copy of the whole object. */
+const SETTING_KEYS = ['env', 'command', 'args', 'httpHeaders', 'kubectl.kubernetes.io/last-applied-configuration']
+
+const SETTING_POINTER = /\/(?:env|command|args|httpHeaders)(?:\/|$)/
+
+/** Lists the settings of containers, also in a JSON patch. kube-apiserver's flags are left out, because they are checked and edited. */
+function listSettingSpans({ document, offset }: StreamDocument): Span[] {
+  return listMappings(document.root)
+    .flatMap(mapping => {
+      const isSettingPatch = SETTING_POINTER.test(createReader(mapping, []).text('path'))
+      return [...SETTING_KEYS, ...(isSettingPatch ? ['value'] : [])].flatMap(key => {
+        const node = nodeAt(mapping, [key])
+        return node && isSetting(key, node) ? node : []
+      })
+    })
+    .map(({ start, end }) => ({ start: offset + start, end: offset + end }))
+}
+
+function isSetting(key: string, node: Node): boolean {
+  // "env" is also a common label.
+  if (key === 'env') return node.type !== 'scalar'
+  const isAuditFlag = ({ value }: Item) => value.type === 'scalar' && value.text.startsWith('--audit-')
+  return node.type !== 'sequence' || !node.items.some(isAuditFlag)
 }
 
 function listParts(uri: string, { document, offset }: StreamDocument): Part[] {

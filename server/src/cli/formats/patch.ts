@@ -1,4 +1,4 @@
-/** Formats patches. Their context stays inside the edited object, and never has a Secret's data or a Helm value. */
+/** Formats patches. Their context stays inside the edited object, and never has a Secret's data, a Helm value or a container's settings. */
 
 import { relative } from 'node:path'
 import { FILE_HEADERS_ONLY, formatPatch as formatHunks, type StructuredPatchHunk } from 'diff'
@@ -63,18 +63,14 @@ function chooseShownLines(lines: readonly PatchLine[]): Set<PatchLine> {
     for (const each of [line, ...takeContext(line, before), ...takeContext(line, after)]) shown.add(each)
     // `git apply` needs one line after a change.
     const [next] = after
-    if (next && (!isConfidentialLine(next) || WITHOUT_VALUE.test(next.text))) shown.add(next)
+    if (next && (!next.isConfidential || WITHOUT_VALUE.test(next.text))) shown.add(next)
   }
   return shown
 }
 
-const isConfidentialLine = ({ parts }: PatchLine): boolean => parts.some(({ isConfidential }) => isConfidential)
-
 /** Returns the nearest neighbors that are in the object of a changed line. */
 function takeContext(changed: PatchLine, neighbors: readonly PatchLine[]): readonly PatchLine[] {
-  const end = neighbors.findIndex(
-    line => isConfidentialLine(line) || !line.parts.some(part => changed.parts.includes(part)),
-  )
+  const end = neighbors.findIndex(line => line.isConfidential || !line.parts.some(part => changed.parts.includes(part)))
   return end < 0 ? neighbors : neighbors.slice(0, end)
 }
 
