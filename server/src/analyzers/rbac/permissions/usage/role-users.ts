@@ -22,6 +22,7 @@ import { type MatchedSubject, type RbacIndex, rbacObjectTitle } from '../../eval
 import type { IndexedRole } from '../../model/model.ts'
 import { RBAC_GROUP } from '../../model/names.ts'
 import type { LoggedUse, LoggedUses } from './logged-uses.ts'
+import { findReviewDoubts, listReviewers, REVIEW_GROUP, REVIEWS } from './reviewers.ts'
 
 export interface LogEvidence {
   log: LoggedUses
@@ -43,6 +44,8 @@ export interface RoleUsers {
   hasPermission(verb: string, group: string, resource: string): boolean
   /** Why none of its permissions can be unused. */
   doubt: string | undefined
+  /** Why its permissions with the verb "get" cannot be unused. */
+  doubtOfGet: string | undefined
 }
 
 /** Whether no file says in which namespace an object is, so that it can be in any, and in several. */
@@ -64,6 +67,13 @@ export function createRoleUsersFinder(
         ?.some(({ given }) => given.rules.some(({ rule }) => hasVerbOn(rule, verb, group, resource))),
     )
   const doubtAbout = memoize((holder: string) => findSubjectDoubt(holder, evidence, hasPermission))
+  const reviewers = listReviewers(log, [...grantsByHolder.keys()], holder =>
+    REVIEWS.some(
+      resource =>
+        hasPermission(holder, 'create', REVIEW_GROUP, resource) &&
+        isDropped(holder, evidence, 'create', REVIEW_GROUP, resource),
+    ),
+  )
   return role => {
     const feeds = (rules: readonly EffectiveRule[]) =>
       role.model.kind === 'ClusterRole' &&
@@ -84,12 +94,15 @@ export function createRoleUsersFinder(
     // A binding outside of the files can grant the role to further users.
     const furtherHolders = namedUses.flatMap(use => (ownUses.has(use) ? [] : `User ${use.request.user}`))
     const holders = [...new Set([...grants.map(({ holder }) => holder), ...furtherHolders])]
+    const reviewDoubts = findReviewDoubts(grants, reviewers)
     return {
       grants,
       uses: [...new Set([...ownUses, ...namedUses])],
       senders: listSenders(holders, log),
       hasPermission: (...permission) => holders.some(holder => hasPermission(holder, ...permission)),
-      doubt: evidence.doubt ?? findRoleDoubt(role, grants) ?? holders.map(doubtAbout).find(Boolean),
+      doubt:
+        evidence.doubt ?? findRoleDoubt(role, grants) ?? holders.map(doubtAbout).find(Boolean) ?? reviewDoubts.ofRole,
+      doubtOfGet: reviewDoubts.ofGet,
     }
   }
 }
@@ -133,9 +146,10 @@ const SELF_REVIEWS = ['selfsubjectaccessreviews', 'selfsubjectrulesreviews']
 /** kube-apiserver checks a writer of roles against all its permissions, and a review can ask about any, without an event. */
 function findSubjectDoubt(
   holder: string,
-  { log, findDroppingRule, damagedUsers }: LogEvidence,
+  evidence: LogEvidence,
   hasPermission: (holder: string, verb: string, group: string, resource: string) => boolean,
 ): string | undefined {
+  const { log, damagedUsers } = evidence
   const subject = subjectOfHolder(holder)
   const name = displayText(`${subject.kind} ${formatSubjectName(subject)}`)
   const uses = log.ofHolder(holder, '').filter(({ sender }) => sender)
@@ -146,16 +160,20 @@ function findSubjectDoubt(
     return `${name} writes roles or bindings, and must have the permissions that it grants`
   if (uses.some(({ request, lacksBody }) => SELF_REVIEWS.includes(request.resource) && lacksBody))
     return `${name} asks for its own permissions, and the log does not say for which`
-  const senders = listSenders([holder], log)
-  const isDropped = (verb: string, apiGroup: string, resource: string) =>
-    findDroppingRule({
-      ...{ senders, verb, apiGroup, resource, subresource: '', names: [] },
-      namespace: findResourceInGroup(apiGroup, resource)?.namespaced ? undefined : '',
-    })
   const writesUnseen = (resource: string) =>
-    WRITES.some(verb => hasPermission(holder, verb, RBAC_GROUP, resource) && isDropped(verb, RBAC_GROUP, resource))
+    WRITES.some(
+      verb =>
+        hasPermission(holder, verb, RBAC_GROUP, resource) && isDropped(holder, evidence, verb, RBAC_GROUP, resource),
+    )
   if (RBAC_RESOURCES.some(writesUnseen)) return `the audit policy does not log whether ${name} writes roles or bindings`
-  if (SELF_REVIEWS.some(resource => isDropped('create', 'authorization.k8s.io', resource)))
+  if (SELF_REVIEWS.some(resource => isDropped(holder, evidence, 'create', REVIEW_GROUP, resource)))
     return `the audit policy does not log whether ${name} asks for its own permissions`
   return undefined
+}
+
+function isDropped(holder: string, evidence: LogEvidence, verb: string, apiGroup: string, resource: string): boolean {
+  const senders = listSenders([holder], evidence.log)
+  const namespace = findResourceInGroup(apiGroup, resource)?.namespaced ? undefined : ''
+  const target = { senders, verb, apiGroup, resource, subresource: '', names: [], namespace }
+  return evidence.findDroppingRule(target) !== undefined
 }

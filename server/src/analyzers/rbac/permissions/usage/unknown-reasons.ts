@@ -64,6 +64,7 @@ const REASONS: readonly FindReason[] = [
     rule.verbs.includes('*') &&
     CONSTRAINED_IDENTITIES.some(([verb, resource]) => users.hasPermission(verb, 'authentication.k8s.io', resource)) &&
     'a subject may use constrained impersonation, whose verbs are part of "*"',
+  ({ verb }, { users }) => verb === 'get' && users.doubtOfGet,
 ]
 
 export function findUnknownReason(permission: SinglePermission, context: ReasonContext): UnknownReason | undefined {
