@@ -7,6 +7,8 @@ import { mapVersions, VERSIONS } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { findChangedPolicies } from '../../shared/policy-sets.ts'
 import { listNeededConnections } from '../allow/needed.ts'
+import { isTunneled, throughTunnel } from '../evaluate/ambient-mesh.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { createEvaluatorForObjects, readNetworkPolicyObject } from '../evaluate/policy-of.ts'
 import { indexPolicyPlaces } from '../evaluate/policy-places.ts'
@@ -92,13 +94,22 @@ function* listUpdateEntries(
     const stored = keepsStoredTypes(object, changes) && changes.counterpart('after', object)
     return stored ? withStoredTypes(policy, stored) : policy
   })
-  const update = { ...context, after: { ...context.after, evaluator }, isUpdate: true }
+  const update = { ...context, after: { ...context.after, evaluator: withTunnel(evaluator) }, isUpdate: true }
   const rows = yield* findUpdateRows(context.kept, update, context)
   return yield* mergeRowsIntoEntries(rows, { ...update, views: createVersionViews(ends, update) })
 }
 
 const networkVersion = ({ objects, context }: Compared['after'], requests: readonly Request[]): NetworkVersion => ({
   cluster: context.cluster,
-  evaluator: createEvaluatorForObjects(objects, context, requests),
+  evaluator: withTunnel(createEvaluatorForObjects(objects, context, requests)),
   namespaces: namespacesWithPolicies(objects),
+})
+
+/** Makes `side` decide the application's ports instead of the tunnel's, if both pods are in the ambient mesh. */
+const withTunnel = (evaluator: Evaluator): Evaluator => ({
+  ...evaluator,
+  side(side, from, to) {
+    const decision = evaluator.side(side, from, to)
+    return isTunneled(from, to) ? throughTunnel(decision) : decision
+  },
 })

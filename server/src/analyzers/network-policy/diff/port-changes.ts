@@ -16,7 +16,6 @@ import {
   EVERY_PORT,
   intersectPorts,
   type PortSet,
-  type Protocol,
   subtractPorts,
   toPortSet,
   unionOfPorts,
@@ -188,12 +187,7 @@ function differenceIn(open: Version, ports: PortSet<Reason>, shut: SideDecision)
 }
 
 /** Removes `ports` from the opened ports of a change. Returns undefined if no change remains. */
-export function withoutOpenedPorts(
-  change: PortChange,
-  ports: readonly { protocol: Protocol; port: number }[],
-): PortChange | undefined {
-  const opened = toPortSet(change.after)
-  const left = unionOfPorts(ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
-  const after = joinPortRanges(subtractPorts(opened, left))
+export function withoutOpenedPorts(change: PortChange, ports: PortSet<unknown>): PortChange | undefined {
+  const after = joinPortRanges(subtractPorts(toPortSet(change.after), ports))
   return after.length + change.before.length > 0 ? { ...change, after } : undefined
 }

@@ -8,7 +8,9 @@ import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
 import { mapVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import { isRequestedEnd, type NeededConnection } from '../allow/needed.ts'
 import type { AddressGroup } from '../analysis/address-groups.ts'
+import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
+import { unionOfPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { allPolicyRules } from '../model/parts.ts'
@@ -101,7 +103,11 @@ function withoutIntendedPorts(change: PortChange | undefined, from: End, to: End
       ? needed
       : podPorts.flatMap(({ name, port }) => (name === needed.name ? { ...needed, port } : [])),
   )
-  return ports.length > 0 ? withoutOpenedPorts(change, numberedPorts) : change
+  if (ports.length === 0) return change
+  const intended = unionOfPorts(
+    numberedPorts.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })),
+  )
+  return withoutOpenedPorts(change, isTunneled(from.after, to.after) ? applyMeshTunnel(intended) : intended)
 }
 
 /**

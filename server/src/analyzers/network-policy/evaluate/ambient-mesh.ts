@@ -2,8 +2,11 @@
  * In Istio's ambient mode, ztunnel sends TCP traffic between pods of the mesh through a tunnel (HBONE). Policies see
  * the tunnel's port instead of the application's port.
  */
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import type { PortDecision, Reason } from './decision.ts'
 import type { Endpoint } from './endpoint.ts'
 import { EVERY_PORT, includesPort, type PortSet } from './port-set.ts'
+import type { SideDecision } from './side-decision.ts'
 
 export const TUNNEL = { protocol: 'TCP', port: 15008 } as const
 
@@ -25,3 +28,13 @@ export function applyMeshTunnel<Reason>(ports: PortSet<Reason>): PortSet<Reason>
     return tcp && includesPort(range, TUNNEL) ? [{ ...tcp, reasons: range.reasons }] : []
   })
 }
+
+/** Gives all TCP ports the decision for the port of the ambient mesh's tunnel. */
+export const throughTunnel = memoizeByObject((decision: SideDecision): SideDecision => {
+  // Equal sets must stay the same object, because `allowedPortsAsWritten` compares them.
+  const apply = memoize(applyMeshTunnel<Reason>)
+  const applyToBoth = ({ mayAllow, mayDeny }: PortDecision) => ({ mayAllow: apply(mayAllow), mayDeny: apply(mayDeny) })
+  const { byPolicies } = decision
+  const asWritten = () => apply(byPolicies.asWritten())
+  return { ...decision, ...applyToBoth(decision), byPolicies: { ...byPolicies, ...applyToBoth(byPolicies), asWritten } }
+})

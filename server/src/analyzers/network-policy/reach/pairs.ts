@@ -1,16 +1,14 @@
 import type { ReachAddresses } from '../../../api/reach.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatIpRange } from '../../../kubernetes/ip-ranges.ts'
 import { type AddressGroup, groupAddressesByRules } from '../analysis/address-groups.ts'
-import { applyMeshTunnel, isInAmbientMesh, isTunneled } from '../evaluate/ambient-mesh.ts'
-import type { PortDecision, Reason } from '../evaluate/decision.ts'
+import { isInAmbientMesh, isTunneled, throughTunnel } from '../evaluate/ambient-mesh.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
-import type { SideDecision } from '../evaluate/side-decision.ts'
 import { formatAddresses } from './address-words.ts'
 import type { PodClass } from './pod-classes.ts'
 import type { Sides } from './sides.ts'
@@ -80,16 +78,6 @@ export function* evaluateClassPairs(
     isIsolated: (side, { selectedEnd }) => sides.numberPolicies(side, evaluator.policies(side, selectedEnd)).length > 0,
   }
 }
-
-/** Gives all TCP ports the decision for the port of the ambient mesh's tunnel. */
-const throughTunnel = memoizeByObject((decision: SideDecision): SideDecision => {
-  // Equal sets must stay the same object, because `allowedPortsAsWritten` compares them.
-  const apply = memoize(applyMeshTunnel<Reason>)
-  const applyToBoth = ({ mayAllow, mayDeny }: PortDecision) => ({ mayAllow: apply(mayAllow), mayDeny: apply(mayDeny) })
-  const { byPolicies } = decision
-  const asWritten = () => apply(byPolicies.asWritten())
-  return { ...decision, ...applyToBoth(decision), byPolicies: { ...byPolicies, ...applyToBoth(byPolicies), asWritten } }
-})
 
 interface Addresses extends Omit<ReachAddresses, 'verdict'> {
   /** All addresses of the group have the same result as this one. */
