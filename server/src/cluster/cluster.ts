@@ -90,7 +90,7 @@ export interface ManifestIndex {
   writtenNamespaces: readonly Namespace[]
   workloadsIn(namespace: string): readonly Workload[]
   servicesIn(namespace: string): readonly Service[]
-  /** Only rules read ConfigMaps. No answer depends on them. */
+  /** No verdict depends on a ConfigMap. It only shows whom a pod calls. */
   findConfigMap(namespace: string, name: string): ConfigMap | undefined
   /** The labels of a namespace. If it is not in the files, it has only the label with its name, if that is known. */
   namespaceLabels(namespace: string): Labels

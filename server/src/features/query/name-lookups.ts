@@ -12,7 +12,7 @@ import type { Task } from '../../base/task.ts'
 import { flatMapTask, mapTask, onceTask } from '../../base/task.ts'
 import { isPodNameOf } from '../../cluster/find-workload.ts'
 import { listVolumeNames } from '../../cluster/pod-claims.ts'
-import { readPodTexts } from '../../cluster/read-containers.ts'
+import { readPodSettings } from '../../cluster/read-settings.ts'
 import type { Namespace } from '../../cluster/workload.ts'
 import { selectsWorkload } from '../../cluster/workload.ts'
 import { formatIp } from '../../kubernetes/ip.ts'
@@ -165,7 +165,9 @@ export const listFilePods = ({ manifests }: Cluster): FilePod[] =>
     name: workload.name,
     isNamed: name => name === workload.name || isPodNameOf(name, workload),
     ports: workload.ports.map(({ port }) => port),
-    texts: once(() => readPodTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
+    texts: once(() =>
+      readPodSettings(workload, name => manifests.findConfigMap(workload.namespace, name)).map(({ text }) => text),
+    ),
     volumes: once(() => listVolumeNames(workload, manifests.storage)),
     services: once(() =>
       manifests.services.filter(service => selectsWorkload(service, workload)).map(({ name }) => name),

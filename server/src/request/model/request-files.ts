@@ -68,7 +68,7 @@ export interface FilePod {
   namespace: string | undefined
   name: string
   isNamed(podName: string): boolean
-  /** The commands, arguments and environment values of its containers. */
+  /** The commands, arguments and environment values of its containers, and the entries of its ConfigMaps. */
   texts(): string[]
   /** The numbers of its container ports. */
   ports: readonly number[]

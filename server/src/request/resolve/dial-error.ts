@@ -231,7 +231,7 @@ function formatSourceQuestion(suspects: readonly Suspects[], { hasGaps }: FileNe
 }
 
 /**
- * Checks whether a pod's commands, arguments or environment mention the host. A name without a dot could be any word,
+ * Checks whether a pod's commands, arguments, environment or ConfigMaps mention the host. A name without a dot could be any word,
  * so it counts only in a URL or with a port, and resolves in the pod's namespace.
  */
 function callsHost({ namespace, texts }: FilePod, host: string): boolean {
