@@ -148,3 +148,6 @@ export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', '
 
 export const isKustomization = (uri: string): boolean =>
   KUSTOMIZATION_FILES.includes(uri.slice(Math.max(uri.lastIndexOf('/'), uri.lastIndexOf('\\')) + 1))
+
+/** Returns the file that a drop-in is merged into: "config.yaml" for "config.yaml.d/audit.yaml". Other paths are unchanged. */
+export const withoutDropIn = (path: string): string => path.replace(/(\.ya?ml)\.d\/[^/]+$/, '$1')

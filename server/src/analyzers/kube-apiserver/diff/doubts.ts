@@ -1,6 +1,6 @@
 /** Finds what else in a change can explain that a kube-apiserver's audit flags are gone. The danger is then not certain. */
 
-import { folderOfPath } from '../../../base/file-names.ts'
+import { folderOfPath, withoutDropIn } from '../../../base/file-names.ts'
 import type { Versions } from '../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
@@ -19,6 +19,8 @@ export function findDoubt(
   const isReplacedInPlace = after ? isSameCluster(before.object, after.object) : hasRemainingHost(before, related.after)
   if (!isReplacedInPlace) return 'whether that cluster still exists, and which file configures it now'
   if (before.isPartial && hasMovedFlags(before, after, related)) return 'the audit flags that another file gains'
+  if (before.isPartial && hasFlagsInDropIns(before, after, related.after))
+    return 'the audit flags of the files that are merged with this one'
   return undefined
 }
 
@@ -63,6 +65,14 @@ function hasMovedFlags(before: ServerSetup, after: ServerSetup | undefined, rela
   const gained = listFlags(related.after).filter(
     ({ flag, uri }) => !oldFlags.some(old => old.flag === flag && old.uri === uri),
   )
-  const flags = [...listEnablingFlags(after), ...gained.map(({ flag }) => flag)]
-  return flags.includes(POLICY_FLAG) && flags.some(flag => flag !== POLICY_FLAG)
+  return canLog([...listEnablingFlags(after), ...gained.map(({ flag }) => flag)])
 }
+
+/** Checks whether a drop-in of the file, or the base of a drop-in, has the flags that the server loses. */
+function hasFlagsInDropIns({ object }: ServerSetup, after: ServerSetup | undefined, candidates: Objects): boolean {
+  const merged = candidates.filter(({ uri }) => uri !== object.uri && withoutDropIn(uri) === withoutDropIn(object.uri))
+  return canLog([after, ...merged.map(readServerSetup)].flatMap(listEnablingFlags))
+}
+
+const canLog = (flags: readonly string[]): boolean =>
+  flags.includes(POLICY_FLAG) && flags.some(flag => flag !== POLICY_FLAG)
