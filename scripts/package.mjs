@@ -22,6 +22,13 @@ function addRepository(folder) {
   writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`)
 }
 
+/** These fields are for an installation from a Git URL. vsce rejects `files` next to .vscodeignore. */
+function removeNpmFields(folder) {
+  const file = join(folder, 'package.json')
+  const { bin, exports, files, ...manifest } = JSON.parse(readFileSync(file, 'utf8'))
+  writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`)
+}
+
 /** Adds a link to the site before a README's first section, or at its end if it has no sections. */
 function withSiteLink(page) {
   if (!siteAddress) return page
@@ -67,6 +74,7 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
   const named = readFileSync(`${root}.vscodeignore`, 'utf8').match(/(?<=^!)[^*\r\n]+/gm)
   for (const path of ['.vscodeignore', ...named]) cpSync(root + path, join(copy, path), { recursive: true })
   addRepository(copy)
+  removeNpmFields(copy)
   const page = withFirstSteps(readFileSync(`${root}README.md`, 'utf8'))
   writeFileSync(`${copy}/README.md`, address ? withSiteLink(page) : withoutLocalLinks(page))
   const { status, stdout, stderr } = spawnSync(

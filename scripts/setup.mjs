@@ -25,6 +25,10 @@ export function install() {
   const marker = `${root}/node_modules/.package-lock.json`
   const fresh = existsSync(marker) && statSync(marker).mtimeMs >= statSync(`${root}/package-lock.json`).mtimeMs
   if (fresh) return
-  console.log('Installing packages...')
-  runNpm('ci --ignore-scripts --no-audit --no-fund --loglevel=error', { stdio: ['ignore', 'ignore', 'inherit'] })
+  console.error('Installing packages...')
+  // The script "prepare" would build too early. It is also a caller, and then inherits the options of another npm command.
+  runNpm(
+    'ci --ignore-scripts --include=dev --global=false --location=project --dry-run=false --no-audit --no-fund --loglevel=error',
+    { stdio: ['ignore', 'ignore', 'inherit'] },
+  )
 }

@@ -30,3 +30,7 @@ kind: Pod
 metadata: {name: db, namespace: bookstore, labels: {app: db}}
 spec:
   containers: [{name: db, image: postgres, ports: [{containerPort: 5432}]}]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: bookstore}

@@ -1,4 +1,4 @@
-const { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
+const { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
 const { basename, dirname, join } = require('node:path')
 const { cachedDataVersionTag } = require('node:v8')
 const { Script } = require('node:vm')
@@ -10,9 +10,16 @@ const AS_IT_IS = { level: 0, chunkSize: 4_000_000 }
 /**
  * Runs a bundle of dist/. Compiling it is half of the start, so the first run keeps the result. That is code, so it is kept in
  * the package, where only those can write who can also change the bundle. The Node of VS Code 1.100 has no such cache of its own.
+ * @param {string} bundle
  */
 module.exports = function start(bundle) {
   const filename = join(__dirname, '../dist', bundle)
+  if (!existsSync(filename)) {
+    console.error(
+      'whichrule: This copy is not built. Install it without --ignore-scripts, or run "npm run build" in its clone.',
+    )
+    process.exit(2)
+  }
   // V8 rejects the result of another version or of other flags, but of the source it only compares the length.
   const cache = join(
     __dirname,
@@ -28,7 +35,11 @@ module.exports = function start(bundle) {
   script.runInThisContext()(require, dirname(filename))
 }
 
-/** Another process reads the whole file or none. */
+/**
+ * Another process reads the whole file or none.
+ * @param {Script} script
+ * @param {string} cache
+ */
 function keep(script, cache) {
   const unfinished = `${cache}.${process.pid}`
   mkdirSync(dirname(cache), { recursive: true, mode: 0o755 })
@@ -40,7 +51,11 @@ function keep(script, cache) {
   }
 }
 
-/** The package can be read-only, or the disk full. The program then only starts more slowly. */
+/**
+ * The package can be read-only, or the disk full. The program then only starts more slowly.
+ * @template T
+ * @param {() => T} work
+ */
 function ifPossible(work) {
   try {
     return work()

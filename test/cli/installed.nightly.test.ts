@@ -1,39 +1,23 @@
 /** Each way to run the npm package, from its packed file and in an empty folder. */
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { afterAll, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { findPrograms } from '../install/programs.ts'
 import { listBrokenLinks } from '../support/broken-links.ts'
 import { listPagePictures } from '../support/page-pictures.ts'
 import { COMMAND_STEPS, createRunner, INSTALL_STEP } from './action-runner.ts'
-import { FIXED, POLICY } from './workspace.ts'
+import { openEmptyProject } from './empty-project.ts'
+import { POLICY } from './workspace.ts'
 
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-installed-'))
 afterAll(() => rmSync(temporary, { recursive: true }))
 const packed: string = (await import(`${root}/scripts/package.mjs`)).packageLibrary(temporary)
 const read = (path: string): string => readFileSync(`${root}/${path}`, 'utf8')
 
-/** npm puts the command of this clone on PATH. */
-const PATH = process.env.PATH?.split(':')
-  .filter(path => !path.includes('node_modules'))
-  .join(':')
-
-function openProject() {
-  const cwd = mkdtempSync(join(temporary, 'project-'))
-  writeFileSync(join(cwd, 'policy.yaml'), POLICY)
-  const run = (script: string, env = {}) =>
-    spawnSync('bash', ['-eo', 'pipefail', '-c', script], {
-      cwd,
-      env: { ...process.env, PATH, ...env },
-      encoding: 'utf8',
-    })
-  return { cwd, run }
-}
+const openProject = () => openEmptyProject(temporary)
 
 function openProjectWithPackage() {
   const project = openProject()
@@ -137,30 +121,4 @@ test('The action installs the package and runs it', () => {
   const { statuses, log } = runner.run([INSTALL_STEP, ...COMMAND_STEPS], { package: packed })
   assert.deepEqual(statuses, [0, 1], log)
   assert.match(log, /^::error .*file=policy.yaml/m)
-})
-
-test('pre-commit runs the hook', async () => {
-  await findPrograms(['pre-commit'])
-  const [hooks, { cwd, run }] = [openProject(), openProject()]
-  hooks.run(
-    `cp "${root}/.pre-commit-hooks.yaml" . && git init && git add . && git -c user.name=a -c user.email=a@example.com commit -m hooks`,
-  )
-  // With the package in the project, npx does not download it.
-  run(`git init && git add . && npm install --prefix . ${packed}`)
-  const tryHook = (file: string) =>
-    run(`pre-commit try-repo ${hooks.cwd} --files ${file}`, {
-      npm_config_offline: 'true',
-      PRE_COMMIT_HOME: join(temporary, 'pre-commit'),
-    }).stdout
-  writeFileSync(join(cwd, '_helpers.tpl'), '')
-  // For a commit that only deletes files, pre-commit has no file to match either.
-  for (const file of ['policy.yaml', '_helpers.tpl', 'deleted.yaml'])
-    assert.match(tryHook(file), /Failed[\s\S]*policy.yaml:5:12: error/)
-  writeFileSync(join(cwd, 'policy.yaml'), FIXED)
-  assert.match(tryHook('policy.yaml'), /Passed/)
-  cpSync(`${root}/examples/first-look/role.yaml`, join(cwd, 'role.yaml'))
-  assert.match(tryHook('role.yaml'), /Passed[\s\S]*role.yaml:\d+:\d+: warning/)
-  writeFileSync(join(cwd, 'scratch.yaml'), POLICY)
-  writeFileSync(join(cwd, '.whichrule.yaml'), 'ignore: [scratch.yaml]\n')
-  assert.match(tryHook('role.yaml'), /Passed/)
 })

@@ -36,7 +36,7 @@ export interface History {
 type Action = (history: History, random: Random) => void | Promise<void>
 
 /** The folders that always exist. Only "repo" and "second" can be workspace folders. */
-export const ROOTS = ['repo', 'repo/node_modules', 'second', 'outside']
+const ROOTS = ['repo', 'repo/node_modules', 'second', 'outside']
 
 /** No editor opens it, and the server must never read it. */
 export const SECRET_FILE = 'outside/secret.yaml'

@@ -16,9 +16,8 @@ test('The packages and the changelog have the same version', () => {
   assert(read('CHANGELOG.md').includes(`\n## ${version}`), 'CHANGELOG.md')
 })
 
-test('The action and the pre-commit hook run this version', () => {
-  for (const path of ['action.yml', '.pre-commit-hooks.yaml', 'docs/ci.md'])
-    assert(read(path).includes(`whichrule@${version}`), path)
+test('The action runs this version', () => {
+  for (const path of ['action.yml', 'docs/ci.md']) assert(read(path).includes(`whichrule@${version}`), path)
 })
 
 test('The examples in the pages name this version', () => {

@@ -63,7 +63,7 @@ export const holdsOnlyIf = (on: string, holds: string, isAsWritten = false): rea
 ]
 
 /** The same as `FILLED_IN`, for values that SOPS has encrypted. */
-export const DECRYPTED: Condition = { on: 'values that SOPS has encrypted', holds: () => 'the encrypted values match' }
+const DECRYPTED: Condition = { on: 'values that SOPS has encrypted', holds: () => 'the encrypted values match' }
 
 /** Returns the condition for the unknown parts of these objects. */
 export const chooseUnknownCause = (objects: readonly (KubernetesObject | undefined)[]): Condition =>

@@ -8,7 +8,7 @@ import { dropDefaults } from './unknown-values.ts'
 
 export const isTemplateFile = ({ path }: ChartFile): boolean => path.endsWith('.gotmpl')
 
-export const isRemotePath = (path: string): boolean => path.includes('://') || path.includes('::')
+const isRemotePath = (path: string): boolean => path.includes('://') || path.includes('::')
 
 /** A URL is not printed, because it can have a password. */
 export const describePath = (path: string): string =>

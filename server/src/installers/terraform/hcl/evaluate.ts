@@ -95,7 +95,7 @@ function toMap(entries: readonly HclList[]): HclValue {
   return new Map(entries.map(([key, item = null]) => [toText(key), item]))
 }
 
-export function readMember(collection: HclValue, key: HclValue): HclValue {
+function readMember(collection: HclValue, key: HclValue): HclValue {
   if (isUnknown(key)) return deriveUnknown('index', [collection, key])
   if (isUnknown(collection)) {
     const member = collection.member?.(toText(key))

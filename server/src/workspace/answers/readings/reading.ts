@@ -54,7 +54,7 @@ export const createRemedy = (id: Remedy['id'], action: string): Remedy => ({
 
 export const NAME_BOTH_ENDS = 'write both ends with their namespaces, as NAMESPACE/NAME'
 
-export const LIST_VALUES = createRemedy(
+const LIST_VALUES = createRemedy(
   'configure-targets',
   `list the chart with its values under "targets" in ${CONFIG_FILE}`,
 )

@@ -82,7 +82,7 @@ export const listOperationVariations = memoizeByObject((operation: Operation): T
 
 const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
 
-export function parseTypicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
+function parseTypicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
   const user = action.includes(' /') ? flags.replace('--as', 'as') : flags
   const text = `${action} ${user}`
   const request = mainRequest(parseRequest(text))
