@@ -69,8 +69,17 @@ export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.e
 
 const SCRIPT = /\.(?:sh|bash|ps1|cmd|bat|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile)$/
 
-/** A shell script, a Makefile or a Tiltfile. It has no YAML documents. */
-export const isScriptFileName = (path: string): boolean => SCRIPT.test(path)
+const PROGRAM = /\.(?:groovy|py|[Jj]enkinsfile)$|(?:^|[/\\])Jenkinsfile(?:[._-](?!.*\.(?:ya?ml|json|md)$)[^/\\]*)?$/
+
+/** A Jenkinsfile, Groovy or Python. Python keeps the packages of a virtual environment in site-packages. */
+export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
+
+/** Whether a program has nothing to do with an installation. A repository can have thousands of such files. */
+export const isUnrelatedProgram = (path: string, text: string): boolean =>
+  isProgramFileName(path) && !/helm/i.test(text)
+
+/** A shell script, a Makefile, a Tiltfile or a program. It has no YAML documents. */
+export const isScriptFileName = (path: string): boolean => SCRIPT.test(path) || isProgramFileName(path)
 
 /** helmfile and Terraform render files with these extensions. */
 const isInstallerTemplate = (path: string): boolean => /\.(?:gotmpl|tftpl|tmpl)$/.test(path)
@@ -90,7 +99,7 @@ export const isInstallerFileName = (path: string): boolean =>
 
 /** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
 export const INSTALLER_FILES_GLOB =
-  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
+  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
 
 /** Whether installers can need a file's text. A template with values often has the extension of a manifest. */
 export const mayMatterToInstallers = (path: string): boolean =>

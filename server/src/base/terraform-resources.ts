@@ -32,9 +32,20 @@ export const isReadResourceType = (type: string): boolean =>
 const IN_HCL = /\bresource\s+"?((?:helm|kube)\w+)/g
 const IN_JSON = /"((?:helm|kube)\w+)"\s*:/g
 
+const REMOTE_SOURCE = /\bsource\s*=\s*"[^."]/
+const CHART_ARGUMENT =
+  /(?:chart|path)\w{0,20}"?[ \t]*[=:](?:[ \t]*"[^"\n]{0,200}[/$]|[ \t]*[a-z])|repository\s*=\s*"[.$]/
+
+/** Whether a text may pass the path of a chart to a remote module. */
+export const mayPassChart = (text: string): boolean =>
+  /chart|helm/i.test(text) &&
+  text
+    .split(/^(?=[a-z])/m)
+    .some(block => block.startsWith('module') && REMOTE_SOURCE.test(block) && CHART_ARGUMENT.test(block))
+
 /** Whether a file may define a release or an object. */
 export const needsHclParser = memoizeByObject((file: { path: string; text(): string }): boolean => {
   if (!isTerraformModuleFile(file.path)) return false
   const matches = file.text().matchAll(file.path.endsWith('.json') ? IN_JSON : IN_HCL)
-  return Array.from(matches, ([, type = '']) => type).some(isReadResourceType)
+  return Array.from(matches, ([, type = '']) => type).some(isReadResourceType) || mayPassChart(file.text())
 })

@@ -1,18 +1,22 @@
-/** Skaffold, Tilt, Fleet, Ansible and Drone are not evaluated. If one of them sets values for a local chart, these are unknown. */
+/** Tools such as Skaffold, Tilt and Jenkins are not evaluated. If one of them sets values for a local chart, these are unknown. */
 
 import { folderOfPath } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoizeByObject } from '../base/memoize.ts'
+import { memoizeByObject, once } from '../base/memoize.ts'
 import type { ChartFile } from '../helm/model/types.ts'
 import { parseStream } from '../yaml/parse/stream.ts'
-import { hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
+import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
+import { listEvaluatedFiles } from './commands/read-commands.ts'
 import type { Installation, InstalledRelease, InstallerFiles, InstallerReader } from './installation.ts'
 import { listKeysOfValues } from './other-tools/keys.ts'
+import { PIPELINE_TOOLS } from './other-tools/pipelines.ts'
 import { TILT } from './other-tools/tilt.ts'
 import type { UnevaluatedTool, WrittenRelease } from './other-tools/tool.ts'
 import { YAML_TOOLS } from './other-tools/yaml-tools.ts'
+import { blankCommentLines } from './unevaluated-text.ts'
+import { findMentionedCharts } from './unread-releases.ts'
 
-const TOOLS = [...YAML_TOOLS, TILT]
+const TOOLS = [...YAML_TOOLS, TILT, ...PIPELINE_TOOLS]
 
 interface ToolFile {
   file: ChartFile
@@ -22,45 +26,73 @@ interface ToolFile {
 
 /** A release whose paths are resolved. Its `keys` include those of its values files. */
 interface LocalRelease extends WrittenRelease {
+  tool: UnevaluatedTool
   files: readonly ChartFile[]
 }
 
 export const readOtherTools: InstallerReader = files =>
-  files.files.flatMap(readToolFile).flatMap(toolFile => toInstallation(toolFile, files) ?? [])
+  files.files.flatMap(file => {
+    const toolFiles = listEvaluatedFiles(files).has(file) ? [] : readToolFile(file)
+    const localReleases = toolFiles.flatMap(toolFile => listLocalReleases(toolFile, files))
+    return toInstallation(file, localReleases) ?? []
+  })
 
-const readToolFile = memoizeByObject((file: ChartFile): ToolFile[] => {
-  const tool = TOOLS.find(({ fileName, words }) => fileName.test(file.path) && words.test(file.text()))
-  return tool ? [{ file, tool, releases: tool.listReleases(file.text()) }] : []
-})
+/** A file can be of two tools, as a Drone pipeline with a plugin and a helm command is. */
+const readToolFile = memoizeByObject((file: ChartFile): ToolFile[] =>
+  TOOLS.filter(({ fileName, words }) => fileName.test(file.path) && words.test(file.text())).map(tool => ({
+    file,
+    tool,
+    releases: tool.listReleases(file.text()),
+  })),
+)
 
-function toInstallation(toolFile: ToolFile, files: InstallerFiles): Installation | undefined {
-  const { file, tool } = toolFile
-  const bases = tool.bases.map(base => (base === 'root' ? files.root.replace(/\/$/, '') : folderOfPath(file.path)))
-  const localReleases = toolFile.releases.flatMap(release => resolveRelease(release, bases, files) ?? [])
+function toInstallation(file: ChartFile, localReleases: readonly LocalRelease[]): Installation | undefined {
+  const [first] = localReleases
+  if (!first) return undefined
   // Profiles and environments repeat a release with other values. Its copies must not conflict in one cluster.
   const groups = [...groupBy(localReleases, ({ chart, name }) => JSON.stringify([chart, name])).values()]
-  const releases = groups.flatMap(copies => mergeCopies(copies, toolFile) ?? [])
+  const releases = groups.flatMap(copies => mergeCopies(copies, file) ?? [])
   if (releases.length === 0) return undefined
   const inputs = new Set(localReleases.flatMap(release => release.files.map(({ path }) => path)))
-  return { name: file.path, tool: tool.name, file, inputs: [...inputs], releases, unread: [] }
+  return { name: file.path, tool: first.tool.name, file, inputs: [...inputs], releases, unread: [] }
 }
 
-/** Returns undefined unless the chart is a folder among the files. */
+/** Only keeps the releases whose chart is a folder among the files. */
+function listLocalReleases({ file, tool, releases }: ToolFile, files: InstallerFiles): LocalRelease[] {
+  const bases = tool.bases.map(base => (base === 'root' ? files.root.replace(/\/$/, '') : folderOfPath(file.path)))
+  const findMentioned = once(() => findMentionedCharts(blankCommentLines(file.text()), files.chartFolders))
+  return releases.flatMap(release => {
+    const base = bases.find(folder => files.chartFolders.has(files.join(folder, release.chart)))
+    if (base !== undefined)
+      return resolveRelease({ ...release, chart: files.join(base, release.chart) }, base, tool, files)
+    const charts = tool.isFallback ? findPossibleCharts(release.chart, files, findMentioned) : []
+    return charts.map(chart => resolveRelease({ ...release, chart }, undefined, tool, files))
+  })
+}
+
+/** The charts that a path can mean if the command runs in another folder, or if the path has a variable. */
+function findPossibleCharts(path: string, { chartFolders }: InstallerFiles, findMentioned: () => string[]): string[] {
+  const tail = path.replace(/^(?:\.{0,2}\/|\ue000\/)+|\/+$/g, '')
+  if (path.includes('://')) return []
+  if (/^[.\ue000]*$|\.tgz$/.test(tail)) return findMentioned()
+  return [...chartFolders].filter(folder => canBecomeText(`${PLACEHOLDER}/${tail}`, `/${folder}`))
+}
+
+/** Without `base`, the folder of the relative paths is unknown. */
 function resolveRelease(
   release: WrittenRelease,
-  bases: readonly string[],
+  base: string | undefined,
+  tool: UnevaluatedTool,
   files: InstallerFiles,
-): LocalRelease | undefined {
-  const base = bases.find(folder => files.chartFolders.has(files.join(folder, release.chart)))
-  if (base === undefined) return undefined
-  const chart = files.join(base, release.chart)
+): LocalRelease {
+  const { chart } = release
   // Helm reads the chart's default values anyway.
   const paths = release.valuesFiles
-    .map(path => files.join(base, path))
+    .map(path => (base === undefined ? PLACEHOLDER : files.join(base, path)))
     .filter(path => path !== files.join(chart, 'values.yaml'))
   const valuesFiles = paths.map(path => files.fileAt(path))
   const keys = [...release.keys, ...valuesFiles.flatMap(file => (file ? listKeysOfFile(file) : PLACEHOLDER))]
-  return { ...release, chart, keys, files: valuesFiles.filter(file => file !== undefined) }
+  return { ...release, tool, keys, files: valuesFiles.filter(file => file !== undefined) }
 }
 
 const listKeysOfFile = memoizeByObject((file: ChartFile): readonly string[] =>
@@ -70,11 +102,16 @@ const listKeysOfFile = memoizeByObject((file: ChartFile): readonly string[] =>
 )
 
 /** Returns undefined if no copy sets a value. */
-function mergeCopies(copies: readonly LocalRelease[], { file, tool }: ToolFile): InstalledRelease | undefined {
+function mergeCopies(copies: readonly LocalRelease[], file: ChartFile): InstalledRelease | undefined {
   const first = copies.find(({ keys }) => keys.length > 0)
   if (!first) return undefined
   const keys = [...new Set(copies.flatMap(copy => copy.keys))]
-  const texts = new Set(copies.flatMap(copy => [copy.text, ...copy.files.map(valuesFile => valuesFile.text())]))
+  const { tool } = first
+  const ownTexts = copies.map(({ text }) => text)
+  const texts = new Set([
+    ...(tool.describe ? [tool.describe(ownTexts, file.text())] : ownTexts),
+    ...copies.flatMap(copy => copy.files.map(valuesFile => valuesFile.text())),
+  ])
   return {
     origin: { file, ...first.span },
     chart: { type: 'local', folder: first.chart },
@@ -85,9 +122,10 @@ function mergeCopies(copies: readonly LocalRelease[], { file, tool }: ToolFile):
     values: [],
     unknown: [
       {
-        title: `the values that ${tool.name} sets`,
+        title: tool.isFallback ? tool.name : `the values that ${tool.name} sets`,
         text: [...texts].join('\n'),
         keys: keys.some(hasPlaceholder) ? undefined : keys,
+        affectsAllObjects: copies.some(({ hasPostRenderer }) => hasPostRenderer),
       },
     ],
   }

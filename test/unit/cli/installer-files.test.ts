@@ -50,6 +50,10 @@ test('the snapshot has the text of each installer file', async () => {
     'b/makefile',
     'a.mk',
     'Tiltfile',
+    'Jenkinsfile',
+    'ci/Jenkinsfile.prod',
+    'a.groovy',
+    'a.py',
   ]
   const files = {
     ...Object.fromEntries(names.map(name => [name, '$(HELM) install web charts/web\n'])),
@@ -62,13 +66,15 @@ test('the snapshot has the text of each installer file', async () => {
   assert.deepEqual(await readTexts(folderWith(files)), files)
 })
 
-test('a script is left out silently if it is large, ignored or outside', async () => {
+test('a script is left out silently if it is large, ignored, outside or an unrelated program', async () => {
   const root = folderWith({
     'outside.sh': INSTALL,
     'repo/account.yaml': ACCOUNT,
     'repo/.whichrule.yaml': 'ignore: [old]\n',
     'repo/old/deploy.sh': INSTALL,
     'repo/build.sh': 'make\n',
+    'repo/app.py': 'print(1)\n',
+    'repo/.venv/lib/site-packages/a.py': INSTALL,
     'repo/large.sh': INSTALL + '#'.repeat(INPUT_LIMITS.smallFileBytes),
   })
   symlinkSync('../outside.sh', join(root, 'repo/link.sh'))

@@ -94,3 +94,66 @@ test.each([
   ['a remote chart', 'fleet.yaml', 'helm: { repo: https://example.com, chart: chart, values: { a: 1 } }'],
   ['a comment', 'Tiltfile', "# helm('chart', set=['a=1'])"],
 ])('%s gives no installation', (_, path, text) => assert.deepEqual(read(path, text), []))
+
+const HELM = 'helm upgrade --install web chart -n shop'
+const azure = (step: string) => `steps:\n  - ${step}\n`
+const variable = (name: string) => `$\{${name}}`
+
+test.each([
+  ['Jenkinsfile', `steps { sh '${HELM} --set a.b=1' }`, ['a.b']],
+  [
+    'Jenkinsfile',
+    `sh """\n  cd x\n  ${HELM} \\\\\n    --set a=${variable('env.A')} -f prod.yaml\n"""`,
+    ['a', 'policy.enabled'],
+  ],
+  ['Jenkinsfile.prod', `sh(script: "${HELM} " +\n  "--set a=" + tag, label: 'b')`, ['a']],
+  ['Jenkinsfile', `dir('chart') { sh 'helm upgrade web . --set a=1' }`, ['a']],
+  ['Jenkinsfile', `sh "helm upgrade web ${variable('WORKSPACE')}/chart --set a=1"`, ['a']],
+  [
+    'Jenkinsfile',
+    `stage('a') { sh 'kind create cluster; ${HELM} --set a=1' }\nstage('b') { sh '${HELM} --set b=1' }`,
+    ['b'],
+  ],
+  ['Jenkinsfile', `sh "${HELM} $FLAGS"`, undefined],
+  ['deploy.py', `run([\n  "helm", "upgrade", "web", "chart",\n  "--set", f"a={tag()!r}",\n], check=True)`, ['a']],
+  ['deploy.py', `result = run(["helm", "install", name, "chart", "--set", "a=1"])`, ['a']],
+  ['deploy.py', `run(["helm", "install", "web", "chart"] + flags)`, undefined],
+  ['deploy.py', `command = ["helm", "install", "web", "chart"]\ncommand += ["--set", "a=1"]`, undefined],
+  ['ci.yml', azure(`script: >\n      ${HELM}\n      --set a=$(tag),b=${variable('{ parameters.b }')}`), ['a', 'b']],
+  ['ci.yml', azure(`bash: sh -c "${HELM} --set a=1" > log 2>&1`), ['a']],
+  ['ci.yml', azure(`run: { command: "${HELM} --set a=<< parameters.a >>" }`), ['a']],
+  [
+    'ci.yml',
+    azure('{ task: HelmDeploy@0, inputs: { command: upgrade, chartPath: chart, overrideValues: a=1 } }'),
+    ['a'],
+  ],
+  ['ci.yml', azure('helm/upgrade_helm_chart: { chart: chart, values_to_override: a=1 }'), ['a']],
+  ['.drone.yml', azure(`commands: ["${HELM} --set a=1"]`), ['a']],
+])('a helm command in %s sets unknown values: %s', (path, text, keys) =>
+  assert.deepEqual(
+    read(path, text).flatMap(({ releases }) => releases.map(({ unknown }) => unknown[0]?.keys)),
+    [keys],
+  ),
+)
+
+test.each([
+  ['Jenkinsfile', `sh '${HELM} --wait'`],
+  ['Jenkinsfile', `// sh '${HELM} --set a=1'`],
+  ['Jenkinsfile', `echo '${HELM} --set a=1'`],
+  ['Jenkinsfile', `sh '${HELM} --set a=1 --dry-run'`],
+  ['Jenkinsfile', `sh 'helm template web chart --set a=1'`],
+  ['Jenkinsfile', `sh 'helm install web other/chart --set a=1'`],
+  ['tool.py', `"""\n${HELM} --set a=1\n"""`],
+  ['ci.yml', azure(`run: kind create cluster\n  - run: ${HELM} --set a=1`)],
+  ['issue.yml', `placeholder: ${HELM} --set a=1`],
+  ['.gitlab-ci.yml', `a: { script: "${HELM} --set a=1" }`],
+])('%s is no unknown installer: %s', (path, text) => assert.deepEqual(read(path, text), []))
+
+test.each([
+  ['Jenkinsfile', `environment {\n  A = 'VALUE'\n}\nsh "${HELM} --set a=$A"`, true],
+  ['Jenkinsfile', `environment {\n  B = 'VALUE'\n}\nsh "${HELM} --set a=$A"`, false],
+  ['deploy.py', `a = "VALUE"\nrun(f"${HELM} --set a={a}")`, true],
+  ['ci.yml', `variables:\n  - name: a\n    value: VALUE\n${azure(`script: ${HELM} --set a=$(a)`)}`, true],
+])('a diff compares the definitions of the variables in %s: %s', (path, text, isCompared) =>
+  assert.equal(read(path, text)[0]?.releases[0]?.unknown[0]?.text.includes('VALUE'), isCompared),
+)

@@ -1,7 +1,7 @@
 /** Reads the scripts, Makefiles and templates that can say how a chart is installed. They are context. Only the objects of Terraform are checked. */
 
 import { resolve } from 'node:path'
-import { isInstallerFileName, isScriptFileName, isTerraformFile } from '../../base/file-names.ts'
+import { isInstallerFileName, isScriptFileName, isTerraformFile, isUnrelatedProgram } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
@@ -22,7 +22,7 @@ export function readInstallerFiles(files: readonly InputFile[], { tree }: Pick<T
     if (path === undefined || problem !== undefined) return []
     try {
       const { text } = decodeText(tree.read(path, INPUT_LIMITS.smallFileBytes))
-      return savedFile(uri, text, 'none')
+      return isUnrelatedProgram(uri, text) ? [] : savedFile(uri, text, 'none')
     } catch {
       return []
     }

@@ -92,11 +92,20 @@ function addCalls(installations: Installation[], script: ChartFile, programs: re
   }))
 }
 
-export const readHelmCommands: InstallerReader = files => {
-  const programs = files.files.flatMap((file): Program[] => {
+const listPrograms = memoizeByObject((files: InstallerFiles) =>
+  files.files.flatMap((file): Program[] => {
     const format = FORMATS.find(({ pattern }) => pattern.test(file.path))
     return format && !file.unreadReason ? [{ file, format, parts: format.listParts?.(file, files) ?? [file] }] : []
-  })
+  }),
+)
+
+/** The files whose commands are evaluated. */
+export const listEvaluatedFiles = memoizeByObject(
+  (files: InstallerFiles): ReadonlySet<ChartFile> => new Set(listPrograms(files).flatMap(({ parts }) => parts)),
+)
+
+export const readHelmCommands: InstallerReader = files => {
+  const programs = listPrograms(files)
   return programs.flatMap(({ file, format, parts }) => {
     if (!parts.some(hasHelm) || !parts.some(hasVerb)) return []
     const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))

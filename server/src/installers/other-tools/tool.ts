@@ -4,10 +4,14 @@ import type { Span } from '../../yaml/tree.ts'
 export interface UnevaluatedTool {
   name: string
   /** The files that can be of this tool. The name is tested first, so that other files are never read. */
-  fileName: RegExp
+  fileName: Pick<RegExp, 'test'>
   words: RegExp
   /** Where its relative paths start: in the folder of its file, or in the repository's root. The first match counts. */
   bases: readonly ('folder' | 'root')[]
+  /** True if it stands for any tool that runs helm commands. Such a command can run in any folder. */
+  isFallback?: boolean
+  /** Adds what else decides the texts of some releases. */
+  describe?(texts: readonly string[], fileText: string): string
   listReleases(text: string): WrittenRelease[]
 }
 
@@ -22,4 +26,5 @@ export interface WrittenRelease {
   valuesFiles: readonly string[]
   /** The keys that it sets apart from these files. One with a placeholder can be any key. */
   keys: readonly string[]
+  hasPostRenderer?: boolean
 }

@@ -15,6 +15,7 @@ import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
 import type { ModuleCall, Run } from './references.ts'
 import { readTerraformRelease } from './releases.ts'
+import { readRemoteModule } from './remote-modules.ts'
 import { findRootResources } from './resources.ts'
 import { type Environment, listTerraformEnvironments, readRootArgument } from './variables-files.ts'
 
@@ -61,10 +62,13 @@ function evaluateRoot(
   const byAlias = groupBy(resources, ({ alias }) => alias)
   return [...(byAlias.size > 0 ? byAlias : [['', []] as const])].map(([alias, ofAlias]) => ({
     alias,
-    releases: ofAlias.filter(({ type }) => type === 'helm_release').map(readTerraformRelease),
+    releases: [
+      ...ofAlias.filter(({ type }) => type === 'helm_release').map(readTerraformRelease),
+      ...ofAlias.filter(({ type }) => type === 'module').flatMap(readRemoteModule),
+    ],
     // A disabled resource is read too, so that its file does not count as a plain manifest.
     manifests: ofAlias
-      .filter(({ type }) => type !== 'helm_release')
+      .filter(({ type }) => type !== 'helm_release' && type !== 'module')
       .flatMap(resource => readTerraformManifest(resource) ?? []),
     unread,
   }))

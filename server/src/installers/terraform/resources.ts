@@ -1,6 +1,6 @@
 /** Lists the instances of the resources in a root module, and in the local modules that it calls. */
 
-import { isReadResourceType, needsHclParser } from '../../base/terraform-resources.ts'
+import { isReadResourceType, mayPassChart, needsHclParser } from '../../base/terraform-resources.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Unknown } from '../installation.ts'
 import { createInstance, type FileScope, formatInstanceKey, listInstances } from './blocks.ts'
@@ -13,6 +13,7 @@ import { callModule, createFileScope, type ModuleCall, type Run, readLocalSource
 export type Presence = boolean | UnknownValue
 
 export interface ResourceInstance {
+  /** "module" for the call of a remote module. */
   type: string
   /** "module.web.kubernetes_role.reader[0]" */
   address: string
@@ -98,6 +99,18 @@ function listResourceInstances(
   })
 }
 
+function listRemoteCalls(placed: PlacedBlock, call: ModuleCall, inherited: Inherited): ResourceInstance[] {
+  const { block, file } = placed
+  if (block.type !== 'module' || readLocalSource(block) !== undefined) return []
+  if (!mayPassChart(file.text().slice(block.start, block.end))) return []
+  const alias = findAlias('helm', { ...inherited, aliases: passAliases(block, inherited) })
+  const origin = { file, start: block.start, end: block.end }
+  return listPossibleInstances(placed, call, inherited.presence).map(({ key, scope, presence }) => {
+    const address = `${call.address}module.${block.labels[0]}${formatInstanceKey(key)}`
+    return { type: 'module', address, block, origin, scope, run: call.run, presence, alias }
+  })
+}
+
 function collectResources(call: ModuleCall, inherited: Inherited, result: RootResources): void {
   const { run, module } = call
   for (const file of module.files.filter(each => needsHclParser(each) || listLocalSources(each).length > 0)) {
@@ -105,7 +118,8 @@ function collectResources(call: ModuleCall, inherited: Inherited, result: RootRe
     if (!body) result.unreadFiles.add(file)
     for (const block of body?.blocks ?? []) {
       if (block.type === 'module') collectFromCallee({ block, file }, call, inherited, result)
-      for (const resource of listResourceInstances({ block, file }, call, inherited)) result.resources.push(resource)
+      for (const list of [listResourceInstances, listRemoteCalls])
+        for (const resource of list({ block, file }, call, inherited)) result.resources.push(resource)
     }
   }
 }

@@ -1,0 +1,101 @@
+/** Finds the command lines that Groovy or Python builds from strings and lists. Each other expression is a placeholder. */
+
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { Span } from '../../yaml/tree.ts'
+
+const TOKEN =
+  /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|[frb]{0,2}(?:"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)|"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?)|[\w.]+|\n|[^\s\\]/g
+const STRING = /^[frb]{0,2}("""|'''|"|')([\s\S]*?)\1$/
+/** The fields of f-strings, of format() and of the operator %. */
+const FIELD = /(?<![$])\{[\w.[\]"']*\}|%(?:\(\w+\))?[sd]/g
+const MESSAGE = /^(?:echo|print|println|error|(?:\w+\.)+(?:debug|info|warn|warning|error))$/
+
+interface Token {
+  text: string
+  start: number
+}
+
+export interface CommandLine {
+  code: string
+  span: Span
+}
+
+function readString(token: string): string | undefined {
+  const content = STRING.exec(token)?.[2]
+  return content
+    ?.replace(/\\+\r?\n/g, ' ')
+    .replace(/\\(["'$])/g, '$1')
+    .replace(FIELD, PLACEHOLDER)
+}
+
+const isOneOf = (token: Token | undefined, characters: string): boolean =>
+  token?.text.length === 1 && characters.includes(token.text)
+
+/** A line break ends an expression, unless it is in brackets or next to an operator. */
+function endsExpression(tokens: readonly Token[], at: number, isInBrackets: boolean): boolean {
+  if (isOneOf(tokens[at], '\n')) return !isInBrackets && !isOneOf(tokens[at - 1], '+,') && !isOneOf(tokens[at + 1], '+')
+  const startsNamedArgument = isOneOf(tokens[at + 1], ':=') && /^\w+$/.test(tokens[at]?.text ?? '')
+  return startsNamedArgument || isOneOf(tokens[at], ')]{};')
+}
+
+/** Returns the index of the bracket that closes the one at `start`. */
+function skipBrackets(tokens: readonly Token[], start: number): number {
+  let depth = 0
+  let at = start
+  for (; at < tokens.length - 1; at++) {
+    depth += Number(isOneOf(tokens[at], '([')) - Number(isOneOf(tokens[at], ')]'))
+    if (depth === 0) break
+  }
+  return at
+}
+
+/** Joins the strings from the token at `start` to the end of its argument list. */
+function readExpression(tokens: readonly Token[], start: number, isInBrackets: boolean): { code: string; end: number } {
+  let code = ''
+  let at = start
+  for (; at < tokens.length && !endsExpression(tokens, at, isInBrackets); at++) {
+    const { text = '' } = tokens[at] ?? {}
+    if (text === '(' || text === '[') at = skipBrackets(tokens, at)
+    if (text === ',') code += ' '
+    else if (!/^(?:[+\n(]|\.(?:split|trim|strip|stripIndent|execute|format))$/.test(text))
+      code += readString(text) ?? PLACEHOLDER
+  }
+  return { code, end: at }
+}
+
+/** Later code can append flags to a variable, or to a list. */
+function canGrow(before: readonly Token[], [closing, next]: readonly Token[]): boolean {
+  const previous = before.filter(token => !isOneOf(token, '[\n'))
+  const value = previous.length - (isOneOf(previous.at(-1), '(') ? 2 : 1)
+  const isAssigned = isOneOf(previous[value], '=') && !isOneOf(previous[value - 2], '(,')
+  return isAssigned || (isOneOf(closing, ']') && isOneOf(next, '+'))
+}
+
+/** A docstring or a message runs nothing. */
+function isProse(token: Token, before: readonly Token[], isInBrackets: boolean): boolean {
+  const isDocstring = /^r?(?:"""|''')/.test(token.text) && !isInBrackets && (before.at(-1)?.text ?? '\n') === '\n'
+  return isDocstring || MESSAGE.test(before.findLast(({ text }) => text !== '(')?.text ?? '')
+}
+
+export function listCommandLines(program: string): CommandLine[] {
+  const tokens = Array.from(program.matchAll(TOKEN), ({ 0: text, index: start }) => ({ text, start })).filter(
+    ({ text }) => !/^(?:#|\/[/*])/.test(text),
+  )
+  const lines: CommandLine[] = []
+  const brackets: string[] = []
+  let resumeAt = 0
+  for (const [at, token] of tokens.entries()) {
+    if (isOneOf(token, '([{')) brackets.push(token.text)
+    if (isOneOf(token, ')]}')) brackets.pop()
+    if (at < resumeAt || !/helm/i.test(token.text) || !STRING.test(token.text)) continue
+    const before = tokens.slice(Math.max(at - 6, 0), at)
+    const isInBrackets = (brackets.at(-1) ?? '{') !== '{'
+    if (isProse(token, before, isInBrackets)) continue
+    const { code, end } = readExpression(tokens, at, isInBrackets)
+    const suffix = canGrow(before, tokens.slice(end, end + 2)) ? ` ${PLACEHOLDER}` : ''
+    const span = { start: token.start, end: tokens[end]?.start ?? program.length }
+    lines.push({ code: code.trimEnd() + suffix, span })
+    resumeAt = end
+  }
+  return lines
+}

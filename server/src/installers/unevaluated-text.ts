@@ -1,0 +1,34 @@
+/** Searches the text of pipelines and programs that are not evaluated. */
+
+import { groupBy } from '../base/group-by.ts'
+
+/** Keeps the offsets. */
+export const blankCommentLines = (text: string): string =>
+  text.replace(/^[ \t]*(?:#|\/\/).*/gm, line => ' '.repeat(line.length))
+
+/** Each line, with its continuation lines and the fields that give a named variable or parameter its value. */
+export const splitLogicalLines = (text: string): string[] =>
+  text.split(/(?<![\\`^,([]\r?)\n(?! +(?:value|default|type|description|displayName):|[ \t]*--?\w)/)
+
+/** The last name in $A, ${env.A}, $(A), ${{ parameters.a }} and << pipeline.parameters.a >>. */
+const listReadVariables = (text: string): string[] =>
+  Array.from(text.matchAll(/(?:\$[{([]{0,2}|<<|\{\{) ?(?:\w+[.:]){0,4}(\w+)/g), ([, name = '']) => name)
+
+/** Adds the lines of a file that can define the variables in some of its texts, so that a diff sees when one changes. */
+export function describeWithDefinitions(texts: readonly string[], fileText: string): string {
+  const names = new Set(texts.flatMap(listReadVariables))
+  const lines = names.size > 0 ? splitLogicalLines(blankCommentLines(fileText)) : []
+  const mentions = groupBy(
+    lines.flatMap(line => Array.from(new Set(line.match(/(?<!\$[{(]?)\b\w+/g)), word => ({ word, line }))),
+    ({ word }) => word,
+  )
+  const relevant = new Set(texts)
+  // The loop also visits the names that it adds.
+  for (const name of names)
+    for (const { line } of mentions.get(name) ?? []) {
+      if (relevant.has(line)) continue
+      relevant.add(line)
+      for (const further of listReadVariables(line)) names.add(further)
+    }
+  return Array.from(relevant, text => text.trim()).join('\n')
+}
