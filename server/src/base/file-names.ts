@@ -76,10 +76,15 @@ export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) &
 
 /** Whether a program has nothing to do with an installation. A repository can have thousands of such files. */
 export const isUnrelatedProgram = (path: string, text: string): boolean =>
-  isProgramFileName(path) && !/helm/i.test(text)
+  isProgramFileName(path) && !/helm|terraform|terragrunt|tofu|TF_VAR_/i.test(text)
 
-/** A shell script, a Makefile, a Tiltfile or a program. It has no YAML documents. */
-export const isScriptFileName = (path: string): boolean => SCRIPT.test(path) || isProgramFileName(path)
+/** Terragrunt can include any such file. Hidden ones are locks and the settings of linters. */
+export const isTerragruntFile = (path: string): boolean =>
+  /(?:^|[/\\])[^./\\][^/\\]*\.hcl$/.test(path) && !/\.terra(?:form|grunt-cache)[/\\]/.test(path)
+
+/** A shell script, a Makefile, a Tiltfile, a program or a file of Terragrunt. It has no YAML documents. */
+export const isScriptFileName = (path: string): boolean =>
+  SCRIPT.test(path) || isProgramFileName(path) || isTerragruntFile(path)
 
 /** helmfile and Terraform render files with these extensions. */
 const isInstallerTemplate = (path: string): boolean => /\.(?:gotmpl|tftpl|tmpl)$/.test(path)
@@ -99,7 +104,7 @@ export const isInstallerFileName = (path: string): boolean =>
 
 /** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
 export const INSTALLER_FILES_GLOB =
-  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
+  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
 
 /** Whether installers can need a file's text. A template with values often has the extension of a manifest. */
 export const mayMatterToInstallers = (path: string): boolean =>

@@ -54,6 +54,7 @@ test('the snapshot has the text of each installer file', async () => {
     'ci/Jenkinsfile.prod',
     'a.groovy',
     'a.py',
+    'live/terragrunt.hcl',
   ]
   const files = {
     ...Object.fromEntries(names.map(name => [name, '$(HELM) install web charts/web\n'])),

@@ -13,16 +13,19 @@ import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
+import { findScriptVariables, type OutsideVariable } from './outside-variables.ts'
 import type { ModuleCall, Run } from './references.ts'
 import { readTerraformRelease } from './releases.ts'
 import { readRemoteModule } from './remote-modules.ts'
 import { findRootResources } from './resources.ts'
+import { findTerragruntInputs } from './terragrunt.ts'
 import { type Environment, listTerraformEnvironments, readRootArgument } from './variables-files.ts'
 
 interface Root {
   module: Module
   modules: Modules
   environments: readonly Environment[]
+  outsideVariables: readonly OutsideVariable[]
   /** The file that it is named after. */
   file: ChartFile
   /** The files of all modules that it reaches. */
@@ -39,7 +42,7 @@ const describeUnread = (title: string, files: readonly ChartFile[]): Unknown => 
 })
 
 function evaluateRoot(
-  { module, modules }: Root,
+  { module, modules, outsideVariables }: Root,
   environment: Environment,
   access: Pick<Run, 'lookup' | 'parser' | 'readPaths'>,
 ): Contents[] {
@@ -52,7 +55,7 @@ function evaluateRoot(
     decide: undefined,
     forks: 0,
   }
-  const readArgument = (name: string) => readRootArgument(name, environment, call)
+  const readArgument = (name: string) => readRootArgument(name, environment, outsideVariables, call)
   const call: ModuleCall = { run, module, address: '', path: '.', readArgument, cache: new Map() }
   const { resources, unreadFiles, missingModules } = findRootResources(call)
   const unread = [...unreadFiles].map(file =>
@@ -136,7 +139,8 @@ const cache = new WeakMap<ChartFile, { inputs: readonly unknown[]; answers: Answ
 
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
 function readRootOnce(root: Root, files: InstallerFiles): Installation[] {
-  const inputs = [files.hclParser, ...root.files, ...root.environments.flatMap(environment => environment.files)]
+  const otherFiles = new Set([...root.environments, ...root.outsideVariables].flatMap(source => source.files))
+  const inputs = [files.hclParser, ...root.files, ...otherFiles]
   const known = cache.get(root.file)
   const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
   if (isSame && areAnswersCurrent(known.answers, files)) return known.installations
@@ -165,6 +169,8 @@ export function* readTerraform(files: InstallerFiles): Iterable<Installation> {
     ),
     file => findOwningModule(file, modules),
   )
+  const usedFiles = files.files.filter(({ path }) => !files.isForTest?.(path))
+  const finders = [findScriptVariables(usedFiles, files.root), findTerragruntInputs(usedFiles, files)]
   for (const module of roots) {
     const candidates = [
       ...(variablesFiles.get(module) ?? []),
@@ -178,6 +184,7 @@ export function* readTerraform(files: InstallerFiles): Iterable<Installation> {
       module.files.find(({ path }) => fileNameOfPath(path) === 'main.tf') ??
       module.files.find(needsHclParser) ??
       module.files[0]
-    if (file) yield* readRootOnce({ module, modules, environments, file, files: reachedFiles }, files)
+    const outsideVariables = finders.flatMap(find => find(module))
+    if (file) yield* readRootOnce({ module, modules, environments, outsideVariables, file, files: reachedFiles }, files)
   }
 }

@@ -9,6 +9,7 @@ import { readAttribute } from './blocks.ts'
 import { callFunction } from './hcl/functions.ts'
 import { deriveUnknown, type HclMap, type HclValue, isHclMap } from './hcl/values.ts'
 import { type Module, parseTerraformFile } from './modules.ts'
+import type { OutsideVariable } from './outside-variables.ts'
 import { createFileScope, type ModuleCall } from './references.ts'
 
 export interface Environment {
@@ -106,7 +107,7 @@ export function listTerraformEnvironments(
 }
 
 /** Returns undefined if no file sets a variable. A file that is invalid or encrypted can set any variable. */
-export function readRootArgument(name: string, { files }: Environment, call: ModuleCall): HclValue | undefined {
+function readFromFiles(name: string, { files }: Environment, call: ModuleCall): HclValue | undefined {
   for (const file of files.toReversed()) {
     const names = listSetNames(file, call.run.parser)
     if (!names) return deriveUnknown(`var.${name}`, [file.text()])
@@ -115,4 +116,24 @@ export function readRootArgument(name: string, { files }: Environment, call: Mod
     return body ? readAttribute(body, name, createFileScope(call, file)) : readJsonVariables(file).values?.get(name)
   }
   return undefined
+}
+
+/** Returns undefined if nothing sets a variable. */
+export function readRootArgument(
+  name: string,
+  environment: Environment,
+  outsideVariables: readonly OutsideVariable[],
+  call: ModuleCall,
+): HclValue | undefined {
+  const ofFiles = readFromFiles(name, environment, call)
+  const settings = outsideVariables.filter(
+    variable => (variable.name ?? name) === name && (variable.overridesFiles || ofFiles === undefined),
+  )
+  if (settings.length === 0) return ofFiles
+  // An input of an installer is no longer a plain manifest.
+  for (const file of settings.flatMap(({ files }) => files))
+    if (!/^kind:/m.test(file.text())) call.run.readPaths.add(file.path)
+  // Another way to run Terraform can still use the tfvars files or the default.
+  const fallback = ofFiles === undefined ? (findDeclarations(call.module).get(name) ?? '') : ofFiles
+  return { ...deriveUnknown('outside', [fallback, ...settings.map(({ text }) => text)]), title: `var.${name}` }
 }
