@@ -60,6 +60,8 @@ export interface InstalledRelease {
   name: string | undefined
   /** Undefined, or with placeholders, if the files do not decide it. */
   namespace: string | undefined
+  /** The kubectl context, if the files name one. */
+  context?: string | undefined
   /** In ascending precedence. A single unknown value is `PLACEHOLDER`. */
   values: readonly ValuesLayer[]
   /** The sources that can set any value, and the patches that can change any object. */

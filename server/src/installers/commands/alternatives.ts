@@ -5,6 +5,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByJson } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
 import { nodeToValue } from '../../yaml/value.ts'
+import { splitByContext } from '../contexts.ts'
 import type { Installation, InstalledRelease, Unknown } from '../installation.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import type { Paths } from './paths.ts'
@@ -68,10 +69,13 @@ function adjust(base: ReadRelease, next: ReadRelease): ReadRelease {
   return { ...base, release }
 }
 
-/** Returns the different ways in which consecutive commands install each release, as for several clusters. */
+/** Returns the different ways in which consecutive commands install each release, as for several clusters without a named context. */
 function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
   return [
-    ...groupBy(reads, read => `${read.name} ${read.namespace} ${read.name ? '' : identifyChart(read)}`).values(),
+    ...groupBy(
+      reads,
+      read => `${read.release.context} ${read.name} ${read.namespace} ${read.name ? '' : identifyChart(read)}`,
+    ).values(),
   ].map(group => {
     const ways: ReadRelease[] = []
     for (const read of group) {
@@ -211,5 +215,5 @@ export function readJobs(
       return [{ name: job.name, tool: 'helm', file, inputs, releases: [], unread }]
     }
   })
-  return installations.map(installation => addUnreadReleases(installation, text, paths))
+  return installations.map(installation => addUnreadReleases(installation, text, paths)).flatMap(splitByContext)
 }

@@ -156,12 +156,14 @@ export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: S
   if (!best) return branches && { split: branches }
   const toName = (text: string): string | undefined => (/^[a-z\d][a-z\d.-]*$/.test(text) ? text : undefined)
   const { chart, values, unknown, editableFile } = best
+  const context = readFlag('kube-context') ?? ''
   const names = { name: toName(symbols.withDefaults(name)), namespace: toName(namespace) }
   return {
     release: {
       origin: call.origin,
       chart,
       ...names,
+      context: context !== '' && isKnown(context) ? context : undefined,
       values,
       unknown,
       editableFile,

@@ -19,7 +19,7 @@ function mergeVariants(
   isInAll: boolean,
 ): EvaluatedRelease {
   const releases = variants.map(({ release }) => release)
-  const { origin, namespace } = first.release
+  const { origin, namespace, context } = first.release
   const isUniform = new Set(releases.map(({ chart, isDisabled }) => JSON.stringify([chart, isDisabled]))).size === 1
   const values = mergeSources(first.sources)
   const paths =
@@ -33,6 +33,7 @@ function mergeVariants(
   const release = {
     ...first.release,
     namespace: releases.every(variant => variant.namespace === namespace) ? namespace : undefined,
+    context: releases.every(variant => variant.context === context) ? context : undefined,
     isDisabled: isInAll && releases.every(({ isDisabled }) => isDisabled),
     unknown: [...releases.flatMap(({ unknown }) => unknown), ...(paths.length > 0 ? [condition] : [])],
   }

@@ -3,6 +3,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { attemptWithBudget, type Budget, createRenderBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
+import { splitByContext } from '../contexts.ts'
 import type { Installation, InstalledRelease, InstallerFiles, InstallerReader } from '../installation.ts'
 import { type Answers, areAnswersCurrent, folderOf, Lookup } from '../lookup.ts'
 import { distinctUnknowns, exploreOutcomes } from '../outcomes.ts'
@@ -86,7 +87,7 @@ function readRootOnce(root: Root, files: InstallerFiles): Installation[] {
   const isSameRoot = known?.root.length === root.length && known.root.every((file, i) => file === root[i])
   if (isSameRoot && areAnswersCurrent(known.answers, files)) return known.installations
   const lookup = new Lookup(files)
-  const installations = readRoot(root, lookup)
+  const installations = readRoot(root, lookup).flatMap(splitByContext)
   cache.set(root[0], { root, answers: lookup.answers, installations })
   return installations
 }

@@ -70,6 +70,11 @@ function readKnown(written: string): string | undefined {
   return text === '' || hasPlaceholder(text) ? undefined : text
 }
 
+function readContext(release: Dict, spec: Dict, { environment }: Scope): string | undefined {
+  const owners = [release, dictAt(dictAt(spec, 'environments'), environment), dictAt(spec, 'helmDefaults')]
+  return readKnown(owners.map(owner => textAt(owner, 'kubeContext')).find(Boolean) ?? '')
+}
+
 interface ReleaseList extends State {
   scope: Scope
   file: ChartFile
@@ -93,6 +98,7 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
     chart,
     name: readKnown(textAt(fields, 'name')),
     namespace: readKnown(textAt(spec, 'namespace') || textAt(fields, 'namespace')),
+    context: readContext(fields, spec, scope),
     values: sources.flatMap(({ layer }) => layer ?? []),
     unknown: [
       ...values.unknown,
