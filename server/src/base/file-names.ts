@@ -74,9 +74,9 @@ const PROGRAM = /\.(?:groovy|py|[Jj]enkinsfile)$|(?:^|[/\\])Jenkinsfile(?:[._-](
 /** A Jenkinsfile, Groovy or Python. Python keeps the packages of a virtual environment in site-packages. */
 export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
 
-/** Whether a program has nothing to do with an installation. A repository can have thousands of such files. */
+/** Whether a program has nothing to do with an installation. A post-renderer reads standard input. A repository can have thousands of other files. */
 export const isUnrelatedProgram = (path: string, text: string): boolean =>
-  isProgramFileName(path) && !/helm|terraform|terragrunt|tofu|TF_VAR_/i.test(text)
+  isProgramFileName(path) && !/helm|terraform|terragrunt|tofu|TF_VAR_|stdin|fileinput/i.test(text)
 
 /** Terragrunt can include any such file. Hidden ones are locks and the settings of linters. */
 export const isTerragruntFile = (path: string): boolean =>

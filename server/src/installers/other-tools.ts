@@ -28,6 +28,7 @@ interface ToolFile {
 interface LocalRelease extends WrittenRelease {
   tool: UnevaluatedTool
   files: readonly ChartFile[]
+  programPaths: readonly string[]
 }
 
 export const readOtherTools: InstallerReader = files =>
@@ -53,7 +54,9 @@ function toInstallation(file: ChartFile, localReleases: readonly LocalRelease[])
   const groups = [...groupBy(localReleases, ({ chart, name }) => JSON.stringify([chart, name])).values()]
   const releases = groups.flatMap(copies => mergeCopies(copies, file) ?? [])
   if (releases.length === 0) return undefined
-  const inputs = new Set(localReleases.flatMap(release => release.files.map(({ path }) => path)))
+  const inputs = new Set(
+    localReleases.flatMap(release => [...release.files.map(({ path }) => path), ...release.programPaths]),
+  )
   return { name: file.path, tool: first.tool.name, file, inputs: [...inputs], releases, unread: [] }
 }
 
@@ -92,7 +95,9 @@ function resolveRelease(
     .filter(path => path !== files.join(chart, 'values.yaml'))
   const valuesFiles = paths.map(path => files.fileAt(path))
   const keys = [...release.keys, ...valuesFiles.flatMap(file => (file ? listKeysOfFile(file) : PLACEHOLDER))]
-  return { ...release, tool, keys, files: valuesFiles.filter(file => file !== undefined) }
+  const programPaths = (release.postRenderer ?? []).map(path => files.join(base ?? chart, path))
+  const readFiles = [...valuesFiles, ...programPaths.map(path => files.fileAt(path))].filter(file => file !== undefined)
+  return { ...release, tool, keys, files: readFiles, programPaths }
 }
 
 const listKeysOfFile = memoizeByObject((file: ChartFile): readonly string[] =>
@@ -125,7 +130,7 @@ function mergeCopies(copies: readonly LocalRelease[], file: ChartFile): Installe
         title: tool.isFallback ? tool.name : `the values that ${tool.name} sets`,
         text: [...texts].join('\n'),
         keys: keys.some(hasPlaceholder) ? undefined : keys,
-        affectsAllObjects: copies.some(({ hasPostRenderer }) => hasPostRenderer),
+        affectsAllObjects: copies.some(({ programPaths }) => programPaths.length > 0),
       },
     ],
   }

@@ -78,7 +78,12 @@ function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCal
   const { symbols, paths } = run
   const words = [program, ...flags.filter(({ name }) => name === 'post-renderer-args').map(({ value }) => value)]
   // The script can also be an argument, as with "--post-renderer bash".
-  const files = words.flatMap(word => paths.findFile(toValuesPath(word, call.folder, symbols)) ?? [])
+  const absolutePaths = words.map(word => toValuesPath(word, call.folder, symbols))
+  for (const path of absolutePaths.flatMap(absolute =>
+    paths.starts.flatMap(start => paths.resolve(absolute, start) ?? []),
+  ))
+    run.programPaths.add(path)
+  const files = absolutePaths.flatMap(path => paths.findFile(path) ?? [])
   for (const file of files) run.inputs.add(file)
   const texts = files.map(file => file.unreadReason ?? file.text())
   return {

@@ -32,15 +32,22 @@ const PATCH_FIELDS = [
   'dependencies',
 ]
 
+/** As an input, it makes a diff list a change to a file that is not loaded, such as a post-renderer in Ruby. */
+const toUnloadedFile = (path: string): ChartFile => ({ path, text: () => '' })
+
 function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults: Dict): Unknown[] {
   return PATCH_FIELDS.flatMap(field => {
     const owner = field === 'postRenderer' && !release.has(field) ? defaults : release
     const value = owner.get(field)?.value ?? null
     if (!isTruthy(value)) return []
     const paths = itemsAt(owner, field).flatMap(item => (typeof item.value === 'string' ? item.value : []))
-    const files = paths.flatMap(path => lookup.fileAt(lookup.join(folder, path)) ?? [])
+    const isProgram = field === 'postRenderer'
+    const args = isProgram ? [release, defaults].flatMap(each => itemsAt(each, 'postRendererArgs').map(textOf)) : []
+    const files = [...paths, ...args]
+      .map(path => lookup.join(folder, path))
+      .flatMap(path => lookup.fileAt(path) ?? (isProgram ? toUnloadedFile(path) : []))
     for (const file of files) inputs.add(file)
-    const text = [toJson(value), ...files.map(file => file.text())].join('\n')
+    const text = [toJson(value), ...args, ...files.map(file => file.text())].join('\n')
     const kinds = field.endsWith('Patches')
       ? Array.from(text.matchAll(/\bkind"?: *["']?(\w+)/g), ([, kind = '']) => kind)
       : []

@@ -64,7 +64,7 @@ function readCommand(words: readonly string[], symbols: Symbols): WrittenCommand
       namespace: listValues('namespace').at(-1),
       valuesFiles: listValues('values').flatMap(paths => paths.split(',')),
       keys: flags.flatMap(listKeysOfFlag),
-      hasPostRenderer: listValues('post-renderer').length > 0,
+      postRenderer: ['post-renderer', 'post-renderer-args'].flatMap(listValues),
     },
   ]
 }

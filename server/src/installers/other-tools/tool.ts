@@ -26,5 +26,6 @@ export interface WrittenRelease {
   valuesFiles: readonly string[]
   /** The keys that it sets apart from these files. One with a placeholder can be any key. */
   keys: readonly string[]
-  hasPostRenderer?: boolean
+  /** The program of its post-renderer, and the arguments. */
+  postRenderer?: readonly string[]
 }

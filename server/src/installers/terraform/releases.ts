@@ -8,6 +8,7 @@ import { distinctUnknowns, exploreOutcomes, formatKeys, listDifferences } from '
 import { mergeSources, type ValuesSource } from '../values-sources.ts'
 import { listNestedBlocks, readAttribute, readAttributes } from './blocks.ts'
 import { findUnknown, fingerprintOf, type HclValue, isCollectionValue, isUnknown, toText } from './hcl/values.ts'
+import type { Run } from './references.ts'
 import { evaluateValues, toUnknownSource, toValuesSources } from './release-values.ts'
 import type { ResourceInstance } from './resources.ts'
 
@@ -53,12 +54,24 @@ function readAllBranches(resource: ResourceInstance): { sources: ValuesSource[];
   return { sources: [...first, ...otherUnknowns, ...differences], written }
 }
 
+function listStrings(value: HclValue): string[] {
+  if (typeof value === 'string') return [value]
+  return isCollectionValue(value) ? [...value.values()].flatMap(listStrings) : []
+}
+
+/** The script can be the program or one of its arguments. */
+function describeRenderers(renderers: readonly HclValue[], { lookup, rootFolder, readPaths }: Run): string {
+  const paths = listStrings(renderers).map(path => lookup.join(rootFolder, path))
+  for (const path of paths) readPaths.add(path)
+  return [fingerprintOf(renderers), ...paths.flatMap(path => lookup.fileAt(path)?.text() ?? [])].join('\n')
+}
+
 /** Lists what can change or remove any object of the release. */
-function listWholeChanges({ block, scope, presence }: ResourceInstance): Unknown[] {
+function listWholeChanges({ block, scope, presence, run }: ResourceInstance): Unknown[] {
   const blocks = listNestedBlocks(block, 'postrender', scope).map(nested => readAttributes(nested.block, nested.scope))
   const renderers = [...blocks, readAttribute(block, 'postrender', scope)].filter(renderer => renderer !== null)
   return [
-    ...(renderers.length > 0 ? [{ title: 'a post-renderer', text: fingerprintOf(renderers) }] : []),
+    ...(renderers.length > 0 ? [{ title: 'a post-renderer', text: describeRenderers(renderers, run) }] : []),
     ...(isUnknown(presence) ? [toUnknownSource(presence)] : []),
   ].map(unknown => ({ ...unknown, affectsAllObjects: true }))
 }
