@@ -43,6 +43,9 @@ test('installer files have their text, unless they are ignored or outside', asyn
     'build.sh': 'make\n',
     'values.tpl': 'a: 1\n',
     Makefile: INSTALL,
+    Jenkinsfile: INSTALL,
+    'azure-pipelines.yml': `steps:\n- script: ${INSTALL}`,
+    'live/terragrunt.hcl': 'inputs = {}\n',
     'helmfile.yaml.gotmpl': 'releases: []\n',
     'prod.gotmpl': 'a: 1\n',
     'prod.yaml.gotmpl': 'a: 1\n',
@@ -65,6 +68,18 @@ test('a module of Terraform joins and leaves the files when a release is saved i
     ['\n', {}],
   ] as const) {
     writeFileSync(join(path, 'main.tf'), text)
+    assert.deepEqual(await readTexts(), expected)
+  }
+})
+
+test('a program joins and leaves the files when a helm command is saved in it', async () => {
+  const { path, readTexts } = await openStore({ 'repo/deploy.py': '' })
+  for (const [text, expected] of [
+    ['print(1)\n', {}],
+    [INSTALL, { 'deploy.py': INSTALL }],
+    ['\n', {}],
+  ] as const) {
+    writeFileSync(join(path, 'deploy.py'), text)
     assert.deepEqual(await readTexts(), expected)
   }
 })
