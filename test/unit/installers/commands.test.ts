@@ -27,7 +27,7 @@ const CASES: Record<string, Case[]> = {
     ['defaults', `NS=\${NS:-a}\n${HELM} -n $NS --set a=$NS,b=$(date)`, ['a/app a=?,b=?']],
     [
       'unknown sources',
-      `${HELM} $EXTRA "$@" -f "$V" -f gone.yaml --set $K=1 --post-renderer x`,
+      `set -- $A\n${HELM} $EXTRA "$@" -f "$V" -f gone.yaml --set $K=1 --post-renderer x`,
       ['?/app <$V> <the file gone.yaml> <$K> <$@> <a post-renderer> <$EXTRA>'],
     ],
     ['a variable that picks a file', `${HELM} -n $1 -f env/$1.yaml`, DEV_AND_PROD],

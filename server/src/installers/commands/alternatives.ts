@@ -8,6 +8,7 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { splitByContext } from '../contexts.ts'
 import type { Installation, InstalledRelease, Unknown } from '../installation.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
+import { omitOptionalArguments } from './optional-arguments.ts'
 import type { Paths } from './paths.ts'
 import type { Job, Run } from './programs.ts'
 import { type ReadRelease, readHelmCall, toSuffix } from './release.ts'
@@ -105,7 +106,7 @@ function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], 
   })
 }
 
-function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbols): Variant[] {
+function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: Choices) => Symbols): Variant[] {
   const variants: Variant[] = []
   let room = INPUT_LIMITS.installers.variants - 1
   const visit = (choices: Choices, labels: Variant['labels']): void => {
@@ -120,10 +121,11 @@ function explore(job: Job, paths: Paths, symbolsFor: (choices: Choices) => Symbo
       programPaths: new Set(),
       unread: [],
       passed: [],
+      assumptions: new Set(),
       createsCluster: false,
     }
     job.evaluate(run)
-    const results = run.calls.flatMap(call => readHelmCall(call, run) ?? [])
+    const results = run.calls.flatMap(call => readHelmCall(omitOptionalArguments(call, file, run), run) ?? [])
     const reads = results.filter(result => 'release' in result)
     const split = results.find(result => result.split)?.split ?? findSplit(reads)
     if (split && Math.max(split.options.length - 1, 1) <= room) {
@@ -183,6 +185,7 @@ function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile
       inputs: [...Array.from(run.inputs, ({ path }) => path), ...run.programPaths],
       releases,
       unread: joinByTitle(run.unread),
+      assumptions: [...run.assumptions],
       calls: joinByTitle(run.passed),
       createsCluster: run.createsCluster,
     }
@@ -207,7 +210,7 @@ export function readJobs(
   const symbolsFor = memoizeByJson((choices: Choices) => new Symbols(choices, budget))
   const installations = jobs.flatMap((job): Installation[] => {
     try {
-      return toInstallations(job, explore(job, paths, symbolsFor), file)
+      return toInstallations(job, explore(job, file, paths, symbolsFor), file)
     } catch (error) {
       // The budget throws this error, and so does a stack overflow in the parser.
       if (!(error instanceof RangeError)) throw error

@@ -72,15 +72,16 @@ function expandReference(reference: string, scope: Scope): string {
   const name = expandMake(reference, scope)
   if (!/^[\w.@*<^-]+$/.test(name)) return symbols.computed(name, 'an expression')
   const value = scope.get(name)
+  if (value === undefined) return symbols.variable(name)
   // A variable that is declared without a value is meant to be passed by the caller.
-  if (value === undefined || (value === '' && !/^\d$/.test(name))) return symbols.variable(name)
+  if (value === '' && !/^\d$/.test(name)) return symbols.optional(name)
   let text = ''
   scope.isolate(() => {
     // A variable that refers to itself is an error in make.
     scope.set(name, undefined)
     text = expandMake(value.replace(/^\?=/, ''), scope)
   })
-  if (value.startsWith('?=')) return symbols.variable(name, text)
+  if (value.startsWith('?=')) return symbols.optional(name, text)
   const unknown = symbols.sole(text)
   if (unknown?.branches)
     return symbols.create({

@@ -35,6 +35,7 @@ export interface Run {
   unread: Unknown[]
   /** The texts that decide its unknown values. They are not evaluated, but a diff must see when they change. */
   passed: Unknown[]
+  assumptions: Set<string>
   createsCluster: boolean
 }
 

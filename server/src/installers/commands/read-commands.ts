@@ -33,6 +33,7 @@ function runWindowsScript(file: ChartFile, run: Run): void {
 
 function runScriptFile(file: ChartFile, run: Run): void {
   const shell = new Shell(run, createScriptScope(file, run))
+  shell.scope.set('@', run.symbols.optional('@'))
   shell.runScript(parseScriptFile(file))
   shell.runUncalledFunctions(file.text())
 }

@@ -27,6 +27,10 @@ type Node = Statement['command'] | CompoundList
 export const EXPORTED = 'env.'
 const DECLARATIONS = ['export', 'local', 'declare', 'typeset', 'readonly']
 
+/** Recognizes `set -- a b` and `set a b`, as opposed to `set -o pipefail`. */
+const replacesArguments = (words: readonly string[]): boolean =>
+  words.some((word, at) => !/^[-+]\w/.test(word) && !/^[-+]\w*o$/.test(words[at - 1] ?? ''))
+
 export class Shell implements TestContext {
   readonly scope: Scope
   private readonly run: Run
@@ -321,11 +325,12 @@ export class Shell implements TestContext {
   private runBuiltin(program: string, words: readonly string[]): Condition | undefined {
     const { scope } = this
     if (program === '[' || program === 'test') return testWords(program === '[' ? words.slice(0, -1) : words, this)
+    if (program === 'set' && replacesArguments(words)) scope.set('@', undefined)
     if (/^(?:true|false|:|echo|pwd|set)$/.test(program)) return program !== 'false'
     if (program === 'exit' || program === 'return' || program === 'break' || program === 'continue')
       this.flow.jump = program
     else if (program === 'cd' || program === 'pushd' || program === 'popd') changeFolder(program, words, scope)
-    else if (program === 'source' || program === '.') this.source(words[0] ?? '')
+    else if (program === 'source' || program === '.') this.source(words)
     else if (program === 'unset') for (const name of words) scope.set(name, '')
     else if (/^(?:read|mapfile|readarray|getopts)$/.test(program) || (program === 'printf' && words[0] === '-v')) {
       for (const name of words) if (/^\w+$/.test(name)) scope.set(name, undefined)
@@ -339,7 +344,7 @@ export class Shell implements TestContext {
     return true
   }
 
-  private source(path: string): void {
+  private source([path = '', ...words]: readonly string[]): void {
     const { scope, run } = this
     const file = run.paths.findFile(scope.symbols.withDefaults(toAbsoluteInShell(path, this.scope)))
     if (!file || file.unreadReason || this.active.has(file.path)) return
@@ -351,7 +356,10 @@ export class Shell implements TestContext {
       'BASH_SOURCE',
       isSibling ? `${HERE}/${fileNameOfPath(file.path)}` : `${ROOT}/${file.path.slice(rootOf(run.paths.files).length)}`,
     )
+    const parameters = scope.items('@')
+    if (words.length > 0) scope.set('@', words)
     this.runScript(parseScriptFile(file))
+    if (words.length > 0) scope.set('@', parameters)
     scope.set('BASH_SOURCE', outer)
     this.active.delete(file.path)
   }

@@ -25,6 +25,8 @@ export interface UnknownValue {
   name?: string | undefined
   /** The default, as in ${X:-default}. */
   fallback?: string | undefined
+  /** True if the file also works when the caller does not pass it. */
+  isOptional?: boolean | undefined
   /** The values that different branches assign. */
   branches?: readonly string[] | undefined
   split?: Split | undefined
@@ -84,7 +86,7 @@ export class Symbols {
 
   /** Returns the chosen value, or else a marker. */
   create(value: UnknownValue): string {
-    const identity = JSON.stringify([value.key, value.title, value.fallback, value.split?.options[0]])
+    const identity = JSON.stringify([value.key, value.title, value.fallback, value.isOptional, value.split?.options[0]])
     this.budget.spend(identity.length / 64)
     const known = this.chosen(value.key) ?? this.markers.get(identity)
     if (known !== undefined) return known
@@ -96,6 +98,10 @@ export class Symbols {
 
   variable(name: string, fallback?: string): string {
     return this.create({ key: `$${name}`, title: `$${name}`, fallback })
+  }
+
+  optional(name: string, fallback?: string): string {
+    return this.create({ key: `$${name}`, title: `$${name}`, fallback, isOptional: true })
   }
 
   /** The result of a command or an expression, whose source can contain a secret. */

@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest'
+import { format, HELM, job, SCRIPT, WORKFLOW } from './read-commands.ts'
+
+const makefile = (declaration: string, flags = '$(ARGS)'): string => `${declaration}\ngo:\n\t${HELM} ${flags}\n`
+
+describe('the optional flags of a Makefile', () => {
+  it.each([
+    ['ARGS ?=', '@go ?/app'],
+    ['ARGS =', '@go ?/app'],
+    ['ARGS ?= -f env/dev.yaml', '@go ?/app env/dev.yaml'],
+    ['', '@go ?/app <$ARGS>'],
+    ['ARGS ?= $(OTHER_ARGS)', '@go ?/app <$OTHER_ARGS>'],
+    ['ARGS ?=\nprod:\n\t$(MAKE) go \\\n  ARGS=--set=a=1', '@go ?/app <$ARGS>'],
+  ])('with %j', (declaration, expected) => {
+    expect(format('Makefile', makefile(declaration))).toEqual([expected])
+  })
+
+  it('stay unknown as the value of a flag', () => {
+    expect(format('Makefile', makefile('ARGS ?=', '-f $(ARGS)'))).toEqual(['@go ?/app <$ARGS>'])
+  })
+
+  it.each(['make go ARGS=-fx', 'export ARGS=-fx\nmake go'])('stay unknown after %j', caller => {
+    expect(format('Makefile', makefile('ARGS ?='), { [SCRIPT]: caller })).toEqual(['@go ?/app <$ARGS>'])
+  })
+})
+
+describe('the arguments of a script', () => {
+  const formatWith = (code: string) => format(SCRIPT, `${HELM} "$@"`, { [WORKFLOW]: job(`steps:\n- run: ${code}`) })
+
+  it.each(['ls', 'ci/x.sh', 'bash ci/x.sh && ls', 'ci/xx.sh a'])('are empty with %j', code => {
+    expect(formatWith(code)).toEqual(['?/app'])
+  })
+
+  it.each(['ci/x.sh -f a', 'ci/x.sh $A', '>\n    ci/x.sh\n    -f a', 'S=ci/x.sh; $S -f a', 'cat a | xargs ci/x.sh'])(
+    'are unknown with %j',
+    code => {
+      expect(formatWith(code)).toEqual(['?/app <$@>'])
+    },
+  )
+
+  it.each([`set -- -f a "$@"\n${HELM} "$@"`, `go() { ${HELM} "$@"; }`])('are unknown in %j', script => {
+    expect(format(SCRIPT, script)).toEqual(['?/app <$@>'])
+  })
+})
