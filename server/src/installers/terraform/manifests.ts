@@ -5,13 +5,14 @@ import type { Origin } from '../../helm/model/types.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { InstalledManifest } from '../installation.ts'
-import { type FileScope, listNestedBlocks, readAttribute, typeOfBlock } from './blocks.ts'
+import { type FileScope, listNestedBlocks, type NestedBlock, readAttribute, typeOfBlock } from './blocks.ts'
 import { listYamlLines } from './hcl/encode.ts'
 import { callFunction } from './hcl/functions.ts'
 import type { Block } from './hcl/syntax.ts'
 import {
   deriveUnknown,
   findUnknown,
+  type HclMap,
   type HclValue,
   isCollectionValue,
   isHclMap,
@@ -63,6 +64,18 @@ function convertField(name: string, value: HclValue): HclValue {
 const withoutNulls = (entries: readonly (readonly [string, HclValue])[]): Map<string, HclValue> =>
   new Map(entries.filter(([, value]) => value !== null))
 
+/** One user or group with an unknown name stands for any number of them. One with a known name may not exist. */
+const standsForAll = (subject: HclMap, nested: NestedBlock | undefined): boolean =>
+  !nested?.repeatedBy ||
+  ((subject.get('kind') === 'User' || subject.get('kind') === 'Group') && isUnknown(subject.get('name')))
+
+/** A diff must see a change of `for_each`, even if the name does not read it. */
+function withRepetition(subject: Map<string, HclValue>, nested: NestedBlock | undefined): HclMap {
+  const name = subject.get('name')
+  if (!nested?.repeatedBy || !isUnknown(name)) return subject
+  return subject.set('name', { ...deriveUnknown('dynamic', [name, nested.repeatedBy]), pattern: name.pattern })
+}
+
 function convertBlock(block: Block, scope: FileScope, isRead: (name: string) => boolean): Map<string, HclValue> {
   const attributes = [...block.attributes.keys()]
     .filter(isRead)
@@ -72,6 +85,8 @@ function convertBlock(block: Block, scope: FileScope, isRead: (name: string) => 
     const items = nested.map(item => convertBlock(item.block, item.scope, isRead))
     const repeatedBy = nested.flatMap(item => item.repeatedBy ?? [])
     const name = type === 'port' ? 'ports' : toFieldName(type)
+    if (repeatedBy.length > 0 && type === 'subject' && items.every((item, at) => standsForAll(item, nested[at])))
+      return [name, items.map((item, at) => withRepetition(item, nested[at]))] as const
     if (repeatedBy.length > 0) return [name, deriveUnknown('dynamic', [repeatedBy, items])] as const
     return [name, SINGLE_BLOCK.test(type) || items.length === 0 ? (items[0] ?? null) : items] as const
   })
