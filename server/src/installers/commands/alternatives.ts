@@ -115,6 +115,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
       symbols,
       paths,
       calls: [],
+      packaged: [],
       repositories: new Map(),
       written: new Map(),
       inputs: new Set(),

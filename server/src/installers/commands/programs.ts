@@ -4,6 +4,7 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Unknown } from '../installation.ts'
 import type { Paths } from './paths.ts'
+import type { PackagedChart } from './published-charts.ts'
 import type { Scope } from './scope.ts'
 import { isKnown, ROOT, type Symbols, splitWords } from './symbols.ts'
 import { dirname } from './words.ts'
@@ -25,6 +26,7 @@ export interface Run {
   symbols: Symbols
   paths: Paths
   calls: HelmCall[]
+  packaged: PackagedChart[]
   repositories: Map<string, string>
   /** The absolute paths of the files that commands write, numbered in that order. */
   written: Map<string, number>

@@ -15,6 +15,7 @@ import {
   type Run,
   unwrap,
 } from './programs.ts'
+import { notePackage, notePush, withLocalChart } from './published-charts.ts'
 import { type Condition, negate, type Scope } from './scope.ts'
 import { parseScriptFile, type Script } from './script.ts'
 import { HERE, isKnown, ROOT, splitWords } from './symbols.ts'
@@ -310,9 +311,13 @@ export class Shell implements TestContext {
     const { run, scope } = this
     const at = findSubcommand(words, scope.symbols)
     if (words[at] === 'repo' && words[at + 1] === 'add') addRepository(words.slice(at + 2), run)
+    if (words[at] === 'package') notePackage(words.slice(at + 1), run, scope)
+    if (words[at] === 'push') notePush(words.slice(at + 1), run, scope)
     if (this.script && (words[at] === 'install' || words[at] === 'upgrade'))
       run.calls.push({
-        words: words.filter((word, i) => i > at || (i < at && word !== 'secrets')).map(word => scope.withImplied(word)),
+        words: withLocalChart(words, run, scope)
+          .filter((word, i) => i > at || (i < at && word !== 'secrets'))
+          .map(word => scope.withImplied(word)),
         folder: scope.get('PWD') ?? '',
         origin: this.script.locate(node),
         guards: scope.guards,
