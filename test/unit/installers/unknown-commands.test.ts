@@ -136,3 +136,8 @@ describe('the texts that a diff compares', () => {
     ['a script that is not the post-renderer', { [SCRIPT]: `${HELM} --post-renderer ./p.sh`, 'q.sh': 'VALUE' }],
   ])('do not change with %s', (_, files) => expect(isChanged(files)).toBe(false))
 })
+
+it('finds a command in a file that a script sources', () => {
+  const library = { 'ci/lib.sh': `helm_install() { ${HELM} -n $1; }` }
+  expect(format(SCRIPT, 'test -f x && . ci/lib.sh\nhelm_install a', library)).toContain('a/app')
+})

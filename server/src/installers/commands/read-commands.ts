@@ -2,6 +2,7 @@
 
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { prefilter } from '../../base/prefilter.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Installation, InstallerFiles, InstallerReader } from '../installation.ts'
 import { readJobs } from './alternatives.ts'
@@ -31,6 +32,13 @@ function runWindowsScript(file: ChartFile, run: Run): void {
   new Shell(run, scope).runScript(parseEmbeddedScript(code, file, { start: 0, end: file.text().length }))
 }
 
+/** Words such as "installed" and comments are no subcommand, but a sourced file can have one. */
+const mayRunInstall = prefilter((file: ChartFile) =>
+  /\b(?:install|upgrade)\b|(?:^|[;&|(){!]|\b(?:if|then|else|do|eval|command))[ \t"']*(?:source|\.)\s/m.test(
+    file.text().replace(/^[ \t]*#.*/gm, ''),
+  ),
+)
+
 function runScriptFile(file: ChartFile, run: Run): void {
   const shell = new Shell(run, createScriptScope(file, run))
   shell.scope.set('@', run.symbols.optional('@'))
@@ -48,7 +56,7 @@ const FORMATS: readonly {
   {
     pattern: /\.(?:ba)?sh$/,
     starts: ['own', 'root'],
-    listJobs: file => [{ name: file.path, evaluate: run => runScriptFile(file, run) }],
+    listJobs: file => (mayRunInstall(file) ? [{ name: file.path, evaluate: run => runScriptFile(file, run) }] : []),
   },
   {
     pattern: /\.(?:ps1|cmd|bat)$/,
@@ -111,7 +119,8 @@ export const readHelmCommands: InstallerReader = files => {
     if (!parts.some(hasHelm) || !parts.some(hasVerb)) return []
     const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))
     const paths = createPaths(files, file, [...starts])
-    const installations = readJobs(format.listJobs(file, paths), file, parts, paths)
+    const jobs = format.listJobs(file, paths).filter(({ name }) => !files.isForTest?.(name))
+    const installations = readJobs(jobs, file, parts, paths)
     return installations.length > 0 ? addCalls(installations, file, programs) : []
   })
 }
