@@ -109,8 +109,10 @@ export function adviseOnGaps(gaps: readonly Gap[], targets: readonly Target[], h
     const advice = hasDownloadCommand ? 'Use the quick fix Download Remote Charts' : DOWNLOAD_ADVICE
     return `${advice}. If that fails, and you trust the source to add nothing, ${formatAssumeEmptyEdit(listGapNames(gaps))}`
   }
+  const kustomizations = targets.filter(({ source }) => source === 'kustomization')
+  const ownIds = new Set(kustomizations.flatMap(target => target.gaps.map(gap => gap.id)))
   const canKubectlBuild =
-    gaps.every(({ cause }) => cause.type === 'unsupported') && targets.some(({ source }) => source === 'kustomization')
+    kustomizations.length > 0 && gaps.every(gap => gap.cause.type === 'unsupported' && ownIds.has(gap.id))
   const { id, text } = findRemedy(gaps)
   return id === 'list-targets' && canKubectlBuild
     ? 'To let kubectl build it, move the expectation to a target, and run "whichrule check --target NAME --external"'

@@ -14,7 +14,7 @@ import type { UnevaluatedTool, WrittenRelease } from './tool.ts'
 const CREATES_CLUSTER = /\b(?:kind\W{1,4}create\W{1,4}cluster|k3d\W{1,4}cluster\W{1,4}create|minikube\W{1,4}start)\b/
 
 /** Many manifests have the word Helm in a label, and are not worth parsing. */
-const HELM_IN_YAML =
+export const HELM_IN_YAML =
   /helm\w{0,9}[)}"',]*[\s\\]+(?:-.{0,200}?[\s\\]+|secrets )?["']?(?:install|upgrade)\b|HelmDeploy@|[-_]helm[-_]chart:/i
 
 /** The fields in which CI systems and task runners have shell code. */

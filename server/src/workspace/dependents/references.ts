@@ -11,7 +11,7 @@ import {
 } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
-import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts } from '../files/deployers.ts'
+import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts, maySetTerraformVariables } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
 import { listBuildReferences } from '../project/generator-inputs.ts'
@@ -52,6 +52,19 @@ export const isYamlPath = (path: string): boolean => /\.ya?ml$/i.test(path)
 /** Lists what a kustomization, a chart's dependencies or an application in this file can read. */
 export function listReferences(file: SourceFile, index: RepositoryIndex): Reference[] {
   if (isTerraformModuleFile(file.path)) return listTerraformPaths(file, index)
+  return [...listBuildPaths(file, index), ...(maySetTerraformVariables(file) ? listNamedModules(file, index) : [])]
+}
+
+/** Lists the files of the Terraform modules in a file's own folder, and in the folders whose names it has. */
+function listNamedModules(file: SourceFile, { folders }: RepositoryIndex): Reference[] {
+  const words = new Set(file.text().match(/[\w.-]+/g))
+  return [...folders]
+    .filter(([folder]) => folder === folderOfPath(file.path) || words.has(fileNameOfPath(folder)))
+    .flatMap(([, children]) => children.filter(isTerraformModuleFile))
+    .map(path => ({ path, isRecursive: false }))
+}
+
+function listBuildPaths(file: SourceFile, index: RepositoryIndex): Reference[] {
   if (mayInstallCharts(file)) return listInstallerPaths(file, index)
   if (!isYamlPath(file.path) && !isKustomization(file.path)) return []
   const paths = [

@@ -1,7 +1,9 @@
 /** Recognizes deployers: the Flux, Argo CD and Kyverno objects that make a controller apply more objects. */
-import { isTerraformModuleFile } from '../../base/file-names.ts'
+import { isProgramFileName, isTerraformModuleFile, isTerragruntFile } from '../../base/file-names.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
+import { HELM_IN_YAML } from '../../installers/other-tools/pipelines.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
+import { readScriptVariables } from '../../installers/terraform/outside-variables.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 
 const GROUPS = {
@@ -90,7 +92,17 @@ export const mayInstallCharts = (file: { path: string; text(): string }): boolea
   (isTerraformModuleFile(file.path) && listLocalSources(file).length > 0) ||
   /helmfile[^/]*\.(?:ya?ml|gotmpl)$|helmfile\.d\//.test(file.path) ||
   (/gitlab-ci\.ya?ml$/.test(file.path) && file.text().includes('include:')) ||
-  (COMMAND_FILE.test(file.path) && HELM_COMMAND.test(file.text()))
+  ((COMMAND_FILE.test(file.path) || isProgramFileName(file.path)) && HELM_COMMAND.test(file.text()))
 
-/** GitLab can include jobs from a file with any name. */
-export const mayHaveHelmJob = (text: string): boolean => text.includes('script:') && HELM_COMMAND.test(text)
+/** A pipeline can have any name. */
+export const mayHaveHelmJob = (text: string): boolean =>
+  (text.includes('script:') && HELM_COMMAND.test(text)) || HELM_IN_YAML.test(text)
+
+export const maySetTerraformVariables = (file: { path: string; text(): string }): boolean =>
+  isTerragruntFile(file.path) || readScriptVariables(file).length > 0
+
+/** Like `mayInstallCharts`, but also matches any YAML pipeline, and a file that only passes variables to Terraform. */
+export const mayAffectInstallations = (file: { path: string; text(): string }): boolean =>
+  mayInstallCharts(file) ||
+  maySetTerraformVariables(file) ||
+  (/\.ya?ml$/.test(file.path) && HELM_IN_YAML.test(file.text().replace(/^[ \t]*#.*/gm, '')))

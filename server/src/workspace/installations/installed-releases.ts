@@ -113,7 +113,8 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: In
   const { project, installation, reuse } = context
   const { release, key } = resolved
   const { findUnknown, inputs, ...fields } = describe(resolved, chart, context)
-  return reuse(`open ${key}`, [...inputs, ...project.assumeEmpty], () => {
+  const { assumptions = [] } = installation
+  return reuse(`open ${key}`, [...inputs, ...assumptions, ...project.assumeEmpty], () => {
     const definition = {
       name: `${installation.name}:${key}`,
       helm: chart.folder,
@@ -122,6 +123,7 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: In
     }
     const open = {
       ...fields,
+      description: assumptions.length > 0 ? `${fields.description} (${assumptions.join(', ')})` : fields.description,
       installation: identifyInstallation(installation),
       values: release.values,
       ...findUnknown(),

@@ -5,7 +5,7 @@ import { mapTask, type Task } from '../../../base/task.ts'
 import { isChart } from '../../charts/chart-target.ts'
 import { createDependentsFinder, type Dependents } from '../../dependents/dependents.ts'
 import { isYamlPath, mayHaveApplication } from '../../dependents/references.ts'
-import { mayInstallCharts } from '../../files/deployers.ts'
+import { mayAffectInstallations } from '../../files/deployers.ts'
 import { isInsideFolder, resolvePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
@@ -42,7 +42,7 @@ export function hasOutsideInstaller({ files, settings }: Snapshot): boolean {
   if (!workTree?.hasGit) return false
   const names = new Set(Array.from(files.keys(), workTree.nameOf))
   const mayInstall = (file: SourceFile) =>
-    mayInstallCharts(file) || (isYamlPath(file.path) && mayHaveApplication(file.text()))
+    mayAffectInstallations(file) || (isYamlPath(file.path) && mayHaveApplication(file.text()))
   return workTree.scan().files.some(file => !names.has(file.path) && mayInstall(file))
 }
 
