@@ -23,6 +23,10 @@ function unlinkTemporaryClone() {
 }
 
 async function build() {
+  if (!process.features.typescript) {
+    console.error(`Whichrule needs Node 26. This is Node ${process.versions.node} (${process.execPath}).`)
+    process.exit(1)
+  }
   if (!existsSync(`${root}node_modules/esbuild`)) install()
   run(process.execPath, ['esbuild.mjs'])
   // Imported late, because its packages may just have been installed.

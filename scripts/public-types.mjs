@@ -33,5 +33,10 @@ function bundleDeclarations(packageFolder, declarationsFolder, fileName) {
       newlineKind: 'lf',
     },
   })
-  if (!Extractor.invoke(config).succeeded) throw new Error(`API Extractor could not bundle ${fileName}.`)
+  // pre-commit reads the name of the packed file from standard output, so only problems are printed.
+  const messageCallback = message => {
+    message.handled = message.logLevel === 'info'
+  }
+  if (!Extractor.invoke(config, { messageCallback }).succeeded)
+    throw new Error(`API Extractor could not bundle ${fileName}.`)
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
@@ -112,8 +112,11 @@ test('The pre-commit hook installs itself from the repository, and then runs wit
     join(cwd, '.pre-commit-config.yaml'),
     `repos: [{repo: "${repository}", rev: "${revision}", hooks: [{id: whichrule}]}]\n`,
   )
+  // pre-commit prefers a program named nodejs, which on Debian can be an older Node.
+  const programs = mkdtempSync(join(temporary, 'bin-'))
+  symlinkSync(process.execPath, join(programs, 'nodejs'))
   const home = { PRE_COMMIT_HOME: join(temporary, 'pre-commit') }
-  const installation = run('git init && git add . && pre-commit install-hooks', home)
+  const installation = run(`git init && git add . && PATH=${programs}:$PATH pre-commit install-hooks`, home)
   assert.equal(installation.status, 0, installation.stdout)
 
   const offline = { ...home, npm_config_offline: 'true', npm_config_cache: join(temporary, 'empty-cache') }

@@ -106,7 +106,10 @@ function explainByStandIn({ causes }: Draft, entry: DiffEntry, { gaps }: Context
         object.rendered.sourceLines()[0]?.span.start === origin.start,
     )
   return gaps
-    .filter(gap => gap.hasStandIn && gap.target === entry.target && causes.some(cause => isFrom(gap.dependency, cause)))
+    .filter(
+      gap =>
+        gap.mayHaveRenamedValue && gap.target === entry.target && causes.some(cause => isFrom(gap.dependency, cause)),
+    )
     .map(({ dependency }) => `the other version of the dependency ${dependency}`)
 }
 

@@ -3,6 +3,9 @@ import { findModules, findOwningModule, listReachedModules } from '../../install
 import { joinPath } from './paths.ts'
 import type { SourceFile } from './source-file.ts'
 
+/** A remote module can grant these, so a diff lists the changed lines that have them. */
+const ADMIN_NAME = /system:masters|cluster-admin/
+
 /**
  * Leaves out the modules of Terraform that have nothing to do with a release or an object, and their tfvars files. A
  * repository can have thousands, and each file of a snapshot costs time after every edit.
@@ -18,6 +21,7 @@ export function withoutUnusedTerraform(files: readonly SourceFile[]): SourceFile
   return files.filter(
     file =>
       !isTerraformFile(file.path) ||
+      ADMIN_NAME.test(file.text()) ||
       (isTerraformVariablesFile(file.path) ? isUsedVariablesFile(file) : usedFiles.has(file)),
   )
 }

@@ -1,37 +1,9 @@
+import { ESCAPES, HEX_LENGTHS } from '../scan/escape.ts'
 import type { ScalarNode } from '../tree.ts'
 import type { Run, ScalarText } from './runs.ts'
 
-/** Single-character escapes of YAML and JSON. */
-const ESCAPES: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    '0': '\0',
-    a: '\x07',
-    b: '\b',
-    t: '\t',
-    '\t': '\t',
-    n: '\n',
-    v: '\v',
-    f: '\f',
-    r: '\r',
-    e: '\x1b',
-    ' ': ' ',
-    '"': '"',
-    '/': '/',
-    "'": "'",
-    '\\': '\\',
-    N: '\x85',
-    _: '\xa0',
-    L: '\u2028',
-    P: '\u2029',
-  }),
-)
-
-/** The number of digits after \x, \u and \U. */
-const DIGITS: ReadonlyMap<string, number> = new Map([
-  ['x', 2],
-  ['u', 4],
-  ['U', 8],
-])
+/** JSON also has \/. */
+const ALL_ESCAPES: Readonly<Record<string, string>> = { ...ESCAPES, '/': '/' }
 
 /** The text that a part of the quoted string represents. */
 interface Piece {
@@ -104,9 +76,9 @@ const isBlank = (char: string | undefined): boolean => char === ' ' || char === 
 function readDoubleQuotedPiece(source: string, at: number, stop: number): Piece | undefined {
   if (source[at] !== '\\') return verbatim(source, at, stop)
   const char = source.charAt(at + 1)
-  const unescapedCharacter = ESCAPES.get(char)
+  const unescapedCharacter = ALL_ESCAPES[char]
   if (unescapedCharacter !== undefined) return { text: unescapedCharacter, end: at + 2, verbatim: false }
-  const hexDigitCount = DIGITS.get(char)
+  const hexDigitCount = HEX_LENGTHS[char]
   if (hexDigitCount === undefined) return joinedLine(source, at + 1)
   const code = Number.parseInt(source.slice(at + 2, at + 2 + hexDigitCount), 16)
   if (!(code >= 0 && code <= 0x10ffff)) return undefined

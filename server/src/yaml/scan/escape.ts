@@ -2,7 +2,7 @@ import { hexValue } from './characters.ts'
 import { codeAt, reportErrorAt, reportScanError, type Scanner } from './scanner.ts'
 
 /** The meaning of each character after a backslash (scannerc.go, which does not support "\/"). */
-const ESCAPES: Readonly<Record<string, string>> = {
+export const ESCAPES: Readonly<Record<string, string>> = {
   0: '\0',
   a: '\x07',
   b: '\b',
@@ -23,7 +23,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   P: '\u2029',
 }
 
-const HEX_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 }
+export const HEX_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 }
 
 /** Reads an escape. The position is after its backslash. */
 export function scanEscape(s: Scanner): string {
