@@ -8,7 +8,7 @@ const read = (path: string): string => readFileSync(`${root}/${path}`, 'utf8')
 const { version } = JSON.parse(read('package.json'))
 
 /** A version of the npm package, the action, the pre-commit hook or a packed file. */
-const REFERENCE = /(?:whichrule(?:@v?|-)|whichrule\s+rev: v)(\d+\.\d+\.\d+)/g
+const REFERENCE = /(?:whichrule(?:@v?|-|\.git#v)|whichrule\s+rev: v)(\d+\.\d+\.\d+)/g
 
 test('The packages and the changelog have the same version', () => {
   for (const path of ['server/package.json', 'client/package.json'])
@@ -17,7 +17,7 @@ test('The packages and the changelog have the same version', () => {
 })
 
 test('The action runs this version', () => {
-  for (const path of ['action.yml', 'docs/ci.md']) assert(read(path).includes(`whichrule@${version}`), path)
+  assert(read('action.yml').includes(`whichrule@${version}`))
 })
 
 test('The examples in the pages name this version', () => {
