@@ -8,7 +8,7 @@ export type Suite = 'quick' | 'smoke' | 'slow' | 'editor' | 'cluster' | 'nightly
 
 const DEFAULT_SUITES: readonly Suite[] = ['quick', 'smoke']
 
-export interface TestSelection {
+interface TestSelection {
   /** The Vitest projects to run. It is empty if the paths match no file that `npm test` can run. */
   readonly projects: readonly Suite[]
   /** A message for each path without a file, and the command for matching files that need a cluster. */

@@ -13,7 +13,7 @@ export interface TiedProcess {
 
 const WATCHER = fileURLToPath(new URL('tied-watcher.mjs', import.meta.url))
 
-export interface TiedOptions {
+interface TiedOptions {
   /** The file for the program's output. */
   readonly log: string
   readonly env?: Readonly<Record<string, string>>

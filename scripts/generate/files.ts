@@ -6,7 +6,7 @@ import { manifestWithRules } from './manifest.ts'
 import { rulePage } from './rule-page.ts'
 import { rulesIndex } from './rule-table.ts'
 
-export interface GeneratedFile {
+interface GeneratedFile {
   /** Relative to the root of the repository. */
   path: string
   content: string

@@ -26,7 +26,7 @@ export const npm = (args: readonly string[], options?: CommandOptions): Promise<
     ? command('cmd.exe', ['/d', '/c', 'npm', ...args], options)
     : command('npm', args, options)
 
-export interface CommandOptions {
+interface CommandOptions {
   readonly cwd?: string
   readonly env?: Readonly<Record<string, string>>
 }

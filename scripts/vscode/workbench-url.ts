@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url'
 import type { Server } from './server.ts'
 
-export interface WorkbenchPlace {
+interface WorkbenchPlace {
   /** Absolute path of the folder or .code-workspace file to open. Without it, the window is empty. */
   readonly folder?: string
   /** Passed to the workbench in the page's address, for instance `['openFile', uri]`. */

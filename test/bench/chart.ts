@@ -9,7 +9,7 @@ import { SERVERS, toggle } from './keystrokes.ts'
 import { median } from './median.ts'
 import { startServer } from './server.ts'
 
-export interface ChartEdit {
+interface ChartEdit {
   file: string
   from: string
   to: string

@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../server/src/api/request.ts'
 import { type Random, randomFrom } from '../support/random.ts'
 import { policyOf, type RuleLiteral } from '../unit/audit-policy/policy-of.ts'
 
-export interface EvaluationFigures {
+interface EvaluationFigures {
   workload: string
   rules: number
   /** Nanoseconds of CPU time for a request. */

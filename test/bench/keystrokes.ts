@@ -15,7 +15,7 @@ export const SERVERS = {
 }
 
 /** Milliseconds of CPU and MiB. */
-export interface Measured {
+interface Measured {
   start: number
   open: number
   edit: number

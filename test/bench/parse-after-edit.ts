@@ -2,7 +2,7 @@ import { parseAllDocuments } from 'yaml'
 import { parseStream } from '../../server/src/yaml/parse/stream.ts'
 
 /** CPU milliseconds for an incremental parse after a keystroke in the middle of a file, and for a full parse. */
-export interface ParseFigures {
+interface ParseFigures {
   documents: number
   kibibytes: number
   edit: number

@@ -17,7 +17,7 @@ export interface Comparison {
   policy: string
 }
 
-export interface PeerFigures {
+interface PeerFigures {
   input: string
   peer: string
   /** Milliseconds of CPU for `whichrule check`. */

@@ -11,7 +11,7 @@ import { median } from './median.ts'
 import { chartCollection, fluxTree, type Repository } from './repository-files.ts'
 import { startServer } from './server.ts'
 
-export interface RepositoryFigure {
+interface RepositoryFigure {
   repository: string
   work: string
   milliseconds: number

@@ -14,7 +14,7 @@ import {
 import { VSCODE } from '../support/lsp/client.ts'
 
 /** A language server in its own process. Times are milliseconds of CPU in all its threads, until it is idle again. */
-export interface MeasuredServer {
+interface MeasuredServer {
   /** From the start of the process to the answer of `initialize`. */
   start: number
   open(uri: string, text: string): Promise<number>

@@ -14,7 +14,7 @@ const OUTDENT = '⇤'
 const END = '⇲'
 
 /** How an editor indents a new line: as VS Code does it with the extension, or as the line above ("keep"). */
-export type Indentation = 'extension' | 'keep'
+type Indentation = 'extension' | 'keep'
 
 /** The text before and after the cursor; `rest`: what a snippet has after its first tab stop. */
 interface Typed {

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** A folder for one run of an editor. */
-export interface EditorPlace {
+interface EditorPlace {
   /** A copy of mistakes.yaml. */
   readonly policy: string
   /** The editor's configuration. */

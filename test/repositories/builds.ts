@@ -22,7 +22,7 @@ import { LOG_WORKER } from '../setup/compiled-engine.ts'
 import type { Checkout } from './checkout.ts'
 import { parseObjects } from './manifests.ts'
 
-export interface BuildResults extends Comparison {
+interface BuildResults extends Comparison {
   /** The number of builds that the real program rejects, for example because they need a remote source. */
   readonly skipped: number
 }

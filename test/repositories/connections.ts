@@ -23,7 +23,7 @@ import { allows, verdictOn } from '../unit/network-policy/reach/lookup.ts'
 import { type Checkout, readFile } from './checkout.ts'
 import { parseObjects } from './manifests.ts'
 
-export interface ConnectionResults {
+interface ConnectionResults {
   /** The number of pairs of a source and a destination. */
   readonly total: number
   readonly differences: readonly Difference[]

@@ -8,7 +8,7 @@ import { applySafeFixes, findForbiddenEffects } from '../support/safe-fixes.ts'
 import { checkOrThrow } from '../support/strict-check.ts'
 import { type Checkout, readFile } from './checkout.ts'
 
-export interface FileResults {
+interface FileResults {
   readonly total: number
   readonly failures: readonly string[]
 }

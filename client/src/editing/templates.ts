@@ -89,7 +89,7 @@ function itemOf({ name, words, description, body }: SnippetTemplate, index: numb
 }
 
 /** Snippet files, relative to the extension. */
-export interface SnippetFiles {
+interface SnippetFiles {
   uri: Uri
   paths: readonly string[]
 }

@@ -20,7 +20,7 @@ export interface Panel<Q> {
   show(title: string, question: Q): Promise<void>
 }
 
-export interface PanelSource<Q> {
+interface PanelSource<Q> {
   context: ExtensionContext
   server: Server
   viewType: string

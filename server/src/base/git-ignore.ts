@@ -2,7 +2,7 @@ import ignore from 'ignore'
 import { INPUT_LIMITS } from './limits.ts'
 
 /** undefined if no pattern matches. */
-export type IgnoreVerdict = 'ignored' | 'included' | undefined
+type IgnoreVerdict = 'ignored' | 'included' | undefined
 
 /**
  * Reads the syntax of .gitignore, and returns a test for paths that are relative to the folder of the patterns. The last line that

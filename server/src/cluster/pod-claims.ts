@@ -10,7 +10,7 @@ import type { Workload } from './workload.ts'
 export type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
 
 /** A volume of a workload, with the other names that events have for it. */
-export interface VolumeNames {
+interface VolumeNames {
   name: string
   /** The PersistentVolumes that are bound to its claims. `podName` is set if each pod has its own claim. */
   bound: { persistentVolume: string; podName?: string }[]

@@ -32,7 +32,7 @@ export type PodVolume = { name: string; path: Path; readOnly: boolean } & (
   | { source: 'other' }
 )
 
-export interface InlineCsi {
+interface InlineCsi {
   source: 'csi'
   driver: string
   /** "" if there is none. */

@@ -23,7 +23,7 @@ export interface Setting {
 }
 
 /** Finds a ConfigMap in the namespace of the workload. */
-export type FindConfigMap = (name: string) => ConfigMap | undefined
+type FindConfigMap = (name: string) => ConfigMap | undefined
 
 /** Reads the name of a ConfigMap; undefined for other objects. */
 export function readConfigMap(object: KubernetesObject): ConfigMap | undefined {

@@ -15,7 +15,7 @@ import { describeRequestlessGroup, isOpenGroup, suggestApiGroup } from './well-k
 /**
  * A mistake in an API group that kube-apiserver accepts in a rule but that never matches, with the probable correction.
  */
-export interface GroupFault {
+interface GroupFault {
   fault: 'versioned' | 'unknown'
   suggestion: string | undefined
 }

@@ -2,7 +2,7 @@ import { countLeading } from '../base/search.ts'
 import type { Cidr } from './cidr.ts'
 
 /** A set of networks with logarithmic-time containment and overlap queries. */
-export interface CidrSet {
+interface CidrSet {
   /** One of the networks contains all addresses of the range. */
   containsCidr(range: Cidr): boolean
   /** One of the networks contains an address of the range. */

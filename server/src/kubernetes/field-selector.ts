@@ -1,4 +1,4 @@
-export interface FieldTerm {
+interface FieldTerm {
   field: string
   operator: '=' | '!='
   value: string

@@ -2,7 +2,7 @@ import { type FeatureGate, isGateEnabled } from './feature-gates.ts'
 import type { Minor } from './version.ts'
 
 /** A verb that kube-apiserver authorizes in addition to the one of the request. */
-export interface FurtherVerb {
+interface FurtherVerb {
   verb: string
   since: Minor
 }

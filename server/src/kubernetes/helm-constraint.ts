@@ -4,7 +4,7 @@
  */
 import type { Minor } from './version.ts'
 
-export interface SemanticVersion {
+interface SemanticVersion {
   numbers: readonly [major: number, minor: number, patch: number]
   prerelease: string
   metadata: string

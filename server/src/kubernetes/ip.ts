@@ -8,7 +8,7 @@ export interface IpAddress {
 }
 
 /** The 16 bytes of an address, how it was written, and whether netip accepts it. */
-export interface ParsedIp {
+interface ParsedIp {
   family: 4 | 6
   /** 128 bits, IPv4 as ::ffff:a.b.c.d. */
   bits: bigint

@@ -3,7 +3,7 @@ import { isLabelKey, isLabelValue } from './names.ts'
 
 export type LabelOperator = 'in' | 'notin' | '=' | '==' | '!=' | '>' | '<' | 'exists' | '!'
 
-export interface LabelRequirement {
+interface LabelRequirement {
   key: string
   operator: LabelOperator
   values: string[]

@@ -33,7 +33,7 @@ export interface ApiResource extends GroupResource, Served {
   note: string | undefined
 }
 
-export interface ApiVersion extends Served {
+interface ApiVersion extends Served {
   version: string
   deprecated: Minor | undefined
   /** The group/version that replaced it. */
@@ -52,7 +52,7 @@ export interface Subresource extends Served {
 }
 
 /** A line of data/*.json: empty and default values are omitted; minor versions are strings ("1.9"). */
-export interface ResourceRow extends GroupResource {
+interface ResourceRow extends GroupResource {
   kind: string
   singular: string
   shortNames?: string[]

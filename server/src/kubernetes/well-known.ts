@@ -15,7 +15,7 @@ export interface WellKnownName {
   vendor?: string
 }
 
-export interface SpecialVerb {
+interface SpecialVerb {
   verb: string
   what: string
   resources: 'any' | { group: string; resource: string }[]
@@ -34,7 +34,7 @@ export interface WellKnownUrl {
 }
 
 /** A resource that roles can name and authorizers check, but that discovery does not list. */
-export interface VirtualResource {
+interface VirtualResource {
   group: string
   /** With its subresource: "nodes/metrics". */
   resource: string

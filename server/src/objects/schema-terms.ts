@@ -35,7 +35,7 @@ export interface Schema {
 }
 
 /** What the schema of a CustomResourceDefinition requires of a value, in addition to its type. */
-export interface Constraints {
+interface Constraints {
   required?: readonly string[]
   /** Exactly one field must be set. */
   isUnion?: true

@@ -8,7 +8,7 @@ import type { ObjectMeta } from './object-meta.ts'
 import { type OwnerFault, validateOwnerReferences } from './validate-owners.ts'
 import { validateLabels } from './validate-selector.ts'
 
-export type ObjectMetaFault =
+type ObjectMetaFault =
   | { fault: 'name-missing' }
   | { fault: 'name-invalid'; name: string; rule: NameRule }
   | { fault: 'prefix-invalid'; prefix: string; rule: NameRule }
@@ -24,7 +24,7 @@ export type ObjectMetaFault =
 
 export type ObjectMetaError = FieldError & ObjectMetaFault
 
-export interface ObjectMetaRules {
+interface ObjectMetaRules {
   name: NameRule
   /** false for cluster-scoped objects, whose namespace the server clears. */
   namespaced: boolean

@@ -36,7 +36,7 @@ export interface LoggedCluster extends Cluster {
   send(policy: string, sender: Sender | undefined, request: HttpRequest): Promise<LoggedRequest>
 }
 
-export interface LoggedRequest {
+interface LoggedRequest {
   readonly status: number
   readonly events: readonly AuditEvent[]
 }

@@ -34,7 +34,7 @@ export async function spawnEtcd(folder: string): Promise<Server> {
   return { ...spawnTied(program, flags, { log, scratch: `${folder}/etcd` }), url, log }
 }
 
-export interface ApiServerOptions {
+interface ApiServerOptions {
   /** For its keys and its output. It writes its own certificate to apiserver.crt there. */
   readonly folder: string
   readonly etcd: string

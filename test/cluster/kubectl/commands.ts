@@ -54,7 +54,7 @@ export function findFile({ line }: Command): { name: string; object: KubernetesO
   return { name: `${key}.yaml`, object: { ...object, metadata } }
 }
 
-export interface Prediction {
+interface Prediction {
   readonly requests: readonly ApiRequest[]
   /** The index of the request that the command is for. */
   readonly main?: number

@@ -8,7 +8,7 @@ const UNKNOWABLE = ['uid', 'resourceVersion', 'creationTimestamp', 'generation',
 /** kubectl's own record of the file, which is only used for the next apply. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
-export interface FieldDifference {
+interface FieldDifference {
   readonly path: string
   readonly predicted: string
   readonly stored: string

@@ -8,7 +8,7 @@ import { findProgram } from '../control-plane/programs.ts'
 import { send, waitUntil } from './authorizer.ts'
 import { RBAC_GROUP, type RbacObject, type Selector } from './scenario.ts'
 
-export interface AggregationController {
+interface AggregationController {
   /** Waits until every aggregated role has the rules of the roles that it selects. */
   waitForRules(): Promise<void>
   stop(): Promise<void>

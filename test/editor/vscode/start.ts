@@ -22,7 +22,7 @@ export interface VsCodeAddress {
   readonly log: string
 }
 
-export interface StartOptions {
+interface StartOptions {
   readonly version: Version
   readonly settings?: Settings
   /** Absolute paths of the folders of other extensions that are installed. */

@@ -14,7 +14,7 @@ import { type CommandResult, needsShell, runInShell, splitArguments } from './sh
 /** The version, but not the same digits in an IP address. */
 const VERSION_IN_TEXT = new RegExp(`(?<![\\d.])${VERSION.replaceAll('.', '\\.')}(?!\\.?\\d)`, 'g')
 
-export type RunStep = (repository: string, step: Step) => Promise<CommandResult>
+type RunStep = (repository: string, step: Step) => Promise<CommandResult>
 
 interface Recording {
   text: string

@@ -7,7 +7,7 @@ import type { FixPlan } from '../../yaml/change.ts'
 import type { AccessLists, ResourceList } from './access-lists.ts'
 
 /** A string in the place of an API group that no request can have, and the intended group. */
-export interface DeadGroup<List extends ResourceList = ResourceList> {
+interface DeadGroup<List extends ResourceList = ResourceList> {
   list: List
   index: number
   group: string

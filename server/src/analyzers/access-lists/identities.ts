@@ -12,7 +12,7 @@ export interface Suggestion {
 }
 
 /** Why no user or group has this name. */
-export type IdentityMistake =
+type IdentityMistake =
   | { why: 'group-in-users' | 'user-in-groups' | 'misspelt'; suggestion: Suggestion }
   /** `form` is how users of this type are named. */
   | { why: 'no-name'; suggestion: Suggestion; form: string }

@@ -78,7 +78,7 @@ export interface Outline {
   children: Outline[]
 }
 
-export interface FieldQuery {
+interface FieldQuery {
   field: FieldId
   request: Request
   /** The object that is open in the editor, if it is of this kind. */
@@ -125,7 +125,7 @@ export const SCHEMA_ONLY: Editing = {
 }
 
 /** A string that is being written, with its path from the root of the document. */
-export interface ValueCursor {
+interface ValueCursor {
   path: Path
   /** The marker at the cursor, which can appear in the values of the object. */
   mark: string

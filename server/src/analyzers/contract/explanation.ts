@@ -11,7 +11,7 @@ import type { Place } from '../../yaml/path.ts'
 import { hasConditions, type Truth } from './truth.ts'
 
 /** The kinds that answer requests. */
-export type AnsweringAnalyzer = Explanation['kind']
+type AnsweringAnalyzer = Explanation['kind']
 
 export type AnalyzerId = AnsweringAnalyzer | 'kube-apiserver'
 

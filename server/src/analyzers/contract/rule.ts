@@ -89,7 +89,7 @@ export type Check<Model> = (
 ) => Finding[]
 
 /** A rule is its own check, or a list of checks that a user would disable together. */
-export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
+type RuleDefinition<Model, MessageId extends string> = RuleInfo &
   (CheckDefinition<Model, MessageId> | { checks: readonly Check<Model>[] })
 
 /** The cache for the rules that run on one model. */

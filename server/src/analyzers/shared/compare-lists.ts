@@ -10,7 +10,7 @@ interface ItemWithPath {
  * The diff of two rule lists. `changed` pairs the rules that were edited in place, and `moved` has a risk for each
  * added, removed or moved rule.
  */
-export interface ListChange<T> {
+interface ListChange<T> {
   changed: { before: T; after: T }[]
   moved: Risk[]
 }

@@ -6,12 +6,12 @@ import { listAnd, listOr } from '../../base/wording.ts'
 import { urlPatternPrefix } from '../../kubernetes/url-patterns.ts'
 import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from './quoting.ts'
 
-export type PermissionTarget = Record<
+type PermissionTarget = Record<
   'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs',
   readonly string[]
 >
 
-export interface PermissionStyle {
+interface PermissionStyle {
   joinList: typeof joinShortList
   namesCoreGroup: boolean
 }

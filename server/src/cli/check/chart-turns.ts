@@ -8,7 +8,7 @@ import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { OpenGroup } from '../input/group.ts'
 
 /** The files that are checked together, and what no later turn needs. */
-export interface ChartTurn {
+interface ChartTurn {
   files: SourceFile[]
   finishedCharts: InstallableChart[]
   finishedFiles: SourceFile[]

@@ -2,7 +2,7 @@ import type { Range } from '../../api/text.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 
 /** A line of a file as a terminal shows it, and the carets below it. */
-export interface Excerpt {
+interface Excerpt {
   line: string
   carets: string
 }

@@ -27,19 +27,19 @@ import { createPaint, type Paint } from '../terminal/color.ts'
 import { formatJsonOutput } from './json.ts'
 
 /** One request with all explanations. */
-export interface AnsweredRequest {
+interface AnsweredRequest {
   request: Request
   explanations: Explanation[]
   /** Of several requests, the one that the kubectl command is for. */
   main?: true
 }
 
-export type ExplanationFormat = (answer: AnsweredRequest, view: View) => string
+type ExplanationFormat = (answer: AnsweredRequest, view: View) => string
 
 /** The formats of `explain --format`. */
 export const explanationFormats = { text, json } satisfies Record<string, ExplanationFormat>
 
-export type ExplanationFormatName = keyof typeof explanationFormats
+type ExplanationFormatName = keyof typeof explanationFormats
 
 export const EXPLANATION_FORMATS = Object.keys(explanationFormats) as ExplanationFormatName[]
 

@@ -59,7 +59,7 @@ export function judgeEntry(entry: LogEntry, { answers, main }: CommandAnswers<Ex
 }
 
 /** The events whose answers need attention. */
-export interface Replay {
+interface Replay {
   /** Refused in the log, and denied by the files. */
   stillDenied: JudgedEntry[]
   /** Worked in the log, but the answer is "depends". */
@@ -101,7 +101,7 @@ export const hasAccessVerdict = (judged: readonly JudgedEntry[]): boolean =>
   judged.some(({ word }) => !['Logged', 'Not logged', 'Does not load', 'Unanswered'].includes(word))
 
 /** How `allow` treats the entries of a log. */
-export interface GrantSelection {
+interface GrantSelection {
   /** The requests to grant. */
   requests: Request[]
   /** The other events that worked. They get no edit, because observed traffic is not always wanted. */

@@ -44,7 +44,7 @@ export interface LogEntry {
   names: Set<string>
 }
 
-export interface LogContext extends RequestContext {
+interface LogContext extends RequestContext {
   findScope(request: ApiRequest): LogScope
   /** The API group of the label-permission webhook. */
   guardedGroup: string
@@ -219,4 +219,4 @@ function describeUnreadableText(text: string): string | undefined {
   return /^\{\r?\n|"auditID"/.test(text) ? 'The JSON value is damaged or cut off.' : undefined
 }
 
-export type ParsedLine = Pick<LogEntry, 'requests' | 'main'>
+type ParsedLine = Pick<LogEntry, 'requests' | 'main'>

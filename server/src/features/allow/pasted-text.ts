@@ -11,7 +11,7 @@ import { isScopeCutOff } from '../../request/model/normalize.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 
 /** Where a request comes from. `pasted` is one error or event, and `log` is a text with any number of them. */
-export type RequestOrigin = 'typed' | 'pasted' | 'log'
+type RequestOrigin = 'typed' | 'pasted' | 'log'
 
 export function createOriginFinder(requests: readonly Request[], isLog: boolean): (request: Request) => RequestOrigin {
   const hasSeveral = requests.filter(isPasted).length > 1

@@ -34,7 +34,7 @@ import {
 } from './object-findings.ts'
 import { isAboutToggleValue, isAboutUnsetValue, withRenderingNote } from './rendered-findings.ts'
 
-export interface BuiltSettings extends CheckOptions {
+interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
   findOld: FindOld
   limit: ProblemLimit

@@ -35,7 +35,7 @@ import { listGeneratedRoles, listMarkers, rulesOfMarkers } from '../markers/gene
 import { createMarkerFaultTest } from './go-problems.ts'
 import type { RuleRunner } from './rule-runner.ts'
 
-export interface RoleFinding {
+interface RoleFinding {
   object: KubernetesObject
   finding: Finding
 }

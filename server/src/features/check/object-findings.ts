@@ -37,7 +37,7 @@ export interface SourceFinding extends AnalyzerFinding {
 }
 
 /** The context in which an object is checked. */
-export interface Surroundings {
+interface Surroundings {
   /** Called when a rule asks for other objects; absent if they are not known. */
   cluster?: (() => Cluster) | undefined
   findOld?: FindOld | undefined

@@ -19,7 +19,7 @@ import type { ChangedRelease } from './changed-releases.ts'
 /** Why a release does not show the change of a line. */
 export type Hiding = 'isOff' | 'isReplaced' | 'fails' | 'callsLibrary'
 
-export interface HiddenLine extends PolicyLine {
+interface HiddenLine extends PolicyLine {
   why: Hiding
   target: Target
 }

@@ -6,7 +6,7 @@ import { childrenOf, isCollection, type Node, type Span } from '../../yaml/tree.
 import { isOwnLine } from '../check/suppression/comment.ts'
 
 /** Whole lines, counted from 0 in the file. The first one stays visible. */
-export interface FoldingRangeData {
+interface FoldingRangeData {
   startLine: number
   endLine: number
   kind?: 'comment' | 'region'

@@ -12,7 +12,7 @@ import { type AnsweredComment, answerComments } from '../query/comments/hints.ts
 import { filterPolicies, findObjectsFromDocument } from './deployed-objects.ts'
 
 /** Shown after the text at a position. */
-export type InlayHintData = AnsweredComment
+type InlayHintData = AnsweredComment
 
 /**
  * Returns the inlay hints in a range: the answer after each `# explain: REQUEST` comment, and the meaning of empty or

@@ -12,7 +12,7 @@ import { deref } from '../../yaml/fields.ts'
 import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { atKey } from '../../yaml/path.ts'
 
-export interface ValuesReference {
+interface ValuesReference {
   keys: string[]
   /** False if the reference is merely on the cursor's line. */
   isAtCursor: boolean

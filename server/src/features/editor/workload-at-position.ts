@@ -9,7 +9,7 @@ import type { YamlStream } from '../../yaml/document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 
 /** The namespace and workload at a position, either of which can scope a `reach` query. */
-export interface WorkloadAtPosition {
+interface WorkloadAtPosition {
   namespace?: string
   /** "shop/Deployment/web" */
   workload?: string

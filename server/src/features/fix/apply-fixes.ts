@@ -11,7 +11,7 @@ interface OffsetEdit {
 }
 
 /** A text to which fixes are applied one by one, as long as they do not touch each other. */
-export interface EditedText {
+interface EditedText {
   /** Checks that none of the edits conflicts with an edit that was already added. */
   fits(edits: readonly TextEdit[]): boolean
   add(edits: readonly TextEdit[]): void

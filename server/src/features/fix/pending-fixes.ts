@@ -17,7 +17,7 @@ interface ProblemToFix {
 }
 
 /** The initially reported problems that have not been fixed yet. */
-export interface PendingFixes {
+interface PendingFixes {
   /** Returns the given problems that are still pending. The first call registers all of them. */
   find(problems: readonly Problem[], texts: ReadonlyMap<string, string>): ReadonlySet<Problem>
   /** Removes the fixed problems, and shifts the remaining offsets to follow the edits. */

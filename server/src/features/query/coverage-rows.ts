@@ -8,7 +8,7 @@ export function formatTemplateValues(rules: readonly number[]): string {
   return `template values in ${rules.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(rules)}`
 }
 
-export interface CoverageTableRow extends Recording {
+interface CoverageTableRow extends Recording {
   title: string
   /** An example, if the requests of the operation are not all recorded in the same way. */
   request: string

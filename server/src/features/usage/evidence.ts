@@ -16,7 +16,7 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { type AcceptedPolicy, acceptAuditPolicy } from '../query/coverage.ts'
 
-export interface WeighedLog {
+interface WeighedLog {
   evidence: LogEvidence
   period: LogPeriod
   problem: Usage['problem']

@@ -37,7 +37,7 @@ function flattenNewReads(root: Reads, visited: Set<ValueRead | Reads>): ValueRea
   return reads
 }
 
-export interface ReadFlow {
+interface ReadFlow {
   tracer: Tracer
   onUnsetRead(read: ValueRead): void
   /** Returns the reads that have led to the stop, apart from those of earlier stops. */

@@ -3,7 +3,7 @@
  * cannot read an archive exactly.
  */
 
-export interface TarFile {
+interface TarFile {
   name: string
   content: Uint8Array
 }

@@ -6,7 +6,7 @@ import type { Source } from './trace.ts'
 /** A number is a float64 and a bigint is an int. */
 export type Value = null | boolean | string | number | bigint | Int64 | Bytes | List | Dict
 
-export interface Int64 {
+interface Int64 {
   int64: bigint
 }
 

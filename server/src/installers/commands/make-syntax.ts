@@ -13,7 +13,7 @@ export interface MakeAssignment {
   value: string
 }
 
-export interface RecipeLine extends Span {
+interface RecipeLine extends Span {
   text: string
 }
 

@@ -7,7 +7,7 @@ type Value = readonly string[]
 type Changes = Map<string, Value | undefined>
 
 /** An undecided branch. Its split has one option for each arm, unless it is eager. */
-export interface Fork extends Split {
+interface Fork extends Split {
   key: string
 }
 

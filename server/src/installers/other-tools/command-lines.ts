@@ -9,7 +9,7 @@ import { blankCommentLines } from '../unevaluated-text.ts'
 import { listKeysOfAssignments } from './keys.ts'
 import type { WrittenRelease } from './tool.ts'
 
-export type WrittenCommand = Omit<WrittenRelease, 'span'>
+type WrittenCommand = Omit<WrittenRelease, 'span'>
 
 /** The variables of shells, and the expressions of Azure Pipelines, CircleCI and templates. */
 const VARIABLE =

@@ -30,7 +30,7 @@ import type { ResourceInstance } from './resources.ts'
 const SET_FIELDS = ['set', 'set_list', 'set_sensitive', 'set_wo']
 
 /** The values of a release as they are written. Each item of `sets` is a map, or unknown. */
-export interface WrittenValues {
+interface WrittenValues {
   texts: readonly HclValue[]
   sets: readonly HclValue[]
 }

@@ -10,7 +10,7 @@ import { isOverrideFile, listLocalSources, type PlacedBlock, parseTerraformFile 
 import { callModule, createFileScope, type ModuleCall, type Run, readLocalSource } from './references.ts'
 
 /** Whether an instance exists, or the value that decides it. */
-export type Presence = boolean | UnknownValue
+type Presence = boolean | UnknownValue
 
 export interface ResourceInstance {
   /** "module" for the call of a remote module. */
@@ -34,7 +34,7 @@ interface Inherited {
   folders: readonly string[]
 }
 
-export interface RootResources {
+interface RootResources {
   resources: ResourceInstance[]
   /** The files that can have resources or calls, and that are invalid, JSON or overrides. */
   unreadFiles: Set<ChartFile>

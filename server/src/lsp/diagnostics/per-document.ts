@@ -30,7 +30,7 @@ export interface DocumentCache<T, Context> extends PerDocument<T, Context> {
 }
 
 /** The parts of a context that all results depend on. They are compared by identity. */
-export interface CacheKey {
+interface CacheKey {
   options: CheckOptions
   old?: FindOld | undefined
   layout?: unknown

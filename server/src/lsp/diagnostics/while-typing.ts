@@ -18,7 +18,7 @@ export interface DocumentDiagnostics {
 }
 
 /** Checks a document without the other files, as it was in the previous report or as it is now. */
-export interface StandaloneCheck {
+interface StandaloneCheck {
   before(streamDocument: StreamDocument): Task<Diagnostic[]>
   now(streamDocument: StreamDocument): Task<DocumentDiagnostics>
 }

@@ -5,7 +5,7 @@ import type { Environment } from './environment.ts'
 import { uriNextTo } from './file-kinds.ts'
 import { configurationUriIn } from './shared-uris.ts'
 
-export interface WorkTreeRoot {
+interface WorkTreeRoot {
   uri: string
   hasGit: boolean
 }

@@ -23,7 +23,7 @@ const KINDS: Record<Completion['kind'], CompletionItemKind> = {
 }
 
 /** The data in an item that is needed to get its documentation. */
-export interface CompletionData {
+interface CompletionData {
   uri: string
   revision: number
   /** In the client's characters. */

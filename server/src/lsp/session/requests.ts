@@ -21,7 +21,7 @@ import type { ConnectionState, OpenText, Session } from './session.ts'
 type AnyRequestType<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
 
 /** A slow handler returns a task, which is stopped if the request is canceled or its file changes. */
-export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
+type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /**
  * How long a request waits for the related files. With `current files`, the default, it waits for a pause in typing,

@@ -24,7 +24,7 @@ export interface Scopes {
   forget(uri?: string): void
 }
 
-export interface SettingsSource {
+interface SettingsSource {
   workspace: Pick<Workspace, 'configurationFor' | 'setVersion'>
   downloadCache: Pick<DownloadCache, 'contains'>
   /** initializationOptions: the defaults for settings that the client does not set. */

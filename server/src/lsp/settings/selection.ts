@@ -14,7 +14,7 @@ import type { Workspace } from '../files/workspace.ts'
 import { RENDERED_SCHEME, type SelectedTarget } from '../protocol.ts'
 
 /** A live cluster's objects, as read when it was selected. */
-export interface LiveCluster extends ClusterObjects {
+interface LiveCluster extends ClusterObjects {
   uri: string
   snapshot: Snapshot
 }

@@ -7,7 +7,7 @@ import { isLoggedSource } from './tally.ts'
 const SMALLEST_SHARE = 0.01
 
 /** One rule, or one of its sources. */
-export interface LogRow {
+interface LogRow {
   /** "23.4%" */
   share: string
   /** "250.1 MB" */

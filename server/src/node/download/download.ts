@@ -41,7 +41,7 @@ interface DownloadRun extends DownloadOptions {
 }
 
 /** It is reported before and after each source. `total` grows when a download names further sources. */
-export interface DownloadProgress {
+interface DownloadProgress {
   source: RemoteSource
   state: 'started' | 'downloaded' | 'failed'
   finished: number

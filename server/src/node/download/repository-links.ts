@@ -5,7 +5,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount } from '../../base/wording.ts'
 import type { TreeEntry, TreeFile } from './repository-files.ts'
 
-export interface ResolvedTree {
+interface ResolvedTree {
   /** The regular files, and their copies at the paths of links. */
   files: TreeFile[]
   /** The paths of the links whose target is missing, or that form a loop. */

@@ -25,7 +25,7 @@ export class OutsideError extends Error {
 export type CheckPath = (path: string, origin?: string) => OutsideError | undefined
 
 /** The absolute paths that the user chose. They define the boundary if there is no Git work tree. */
-export interface UserPaths {
+interface UserPaths {
   cwd?: string
   /** The files and folders on the command line, or the folders that are open in an editor. */
   named: readonly string[]

@@ -9,7 +9,7 @@ import { listAnd } from '../../base/wording.ts'
  * '+' opens access, '-' closes it, '~' is another change, '?' depends on a gap, and '=' lists an allowed connection of
  * a new or newly isolated workload.
  */
-export type Sign = '+' | '-' | '~' | '?' | '='
+type Sign = '+' | '-' | '~' | '?' | '='
 
 export interface Line {
   sign: Sign

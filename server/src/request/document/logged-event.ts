@@ -60,7 +60,7 @@ export const readEventObjectName = (event: JsonObject): string =>
   readTextField(readObjectField(event, 'objectRef'), 'name')
 
 /** The names and labels that a policy can distinguish. */
-export interface EventDetails {
+interface EventDetails {
   isNameListed(name: string): boolean
   /** The API group in which all names and labels count, because the label-permission webhook reads them. */
   guardedGroup: string

@@ -7,14 +7,14 @@ import { once } from '../../base/memoize.ts'
 import { isRequestMapping, type JsonObject } from '../model/value.ts'
 import { endOfMatch, type JsonScan, scanJsonObject } from './scan-json.ts'
 
-export interface LogRecord {
+interface LogRecord {
   /** "text" is a line that is not JSON, or a damaged object. */
   type: 'object' | 'text'
   start: number
   end: number
 }
 
-export interface LogVisitor {
+interface LogVisitor {
   visit(record: LogRecord): void
   /**
    * The fast path for a line that starts and ends with a brace. It returns true if it has read the line as one object.

@@ -5,7 +5,7 @@ import type { Word } from './words.ts'
 /** Flags by each of their spellings ("--namespace", "-n"); `name` is the long one. */
 export type FlagTable = ReadonlyMap<string, FlagSpec>
 
-export interface FlagSpec {
+interface FlagSpec {
   name: string
   takes: 'value' | 'nothing'
 }

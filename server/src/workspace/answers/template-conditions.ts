@@ -17,7 +17,7 @@ export const WITH_CONDITIONS: Condition = {
   holdsIf: "the template's conditions are true",
 }
 
-export interface Unconditional {
+interface Unconditional {
   /** The cluster with all conditional branches removed. */
   cluster: Cluster
   /** The documents whose objects were partly or completely removed. */

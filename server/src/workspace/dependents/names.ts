@@ -9,7 +9,7 @@ import { type Dependents, type FindDependents, listDependentTargets } from './de
 import { isInChart } from './references.ts'
 import { listUnusedValuesVariants } from './values-variants.ts'
 
-export interface DependentNames {
+interface DependentNames {
   /** The overlays, charts and entry points. */
   targets: string[]
   /** Whether the asked snapshot lacks one of them. */

@@ -40,7 +40,7 @@ export function* readReferenceGraph(files: readonly SourceFile[]): Task<Referenc
   }
 }
 
-export interface SelectedFiles {
+interface SelectedFiles {
   files: SourceFile[]
   /** The configured targets among the builds. */
   definitions: TargetDefinition[]

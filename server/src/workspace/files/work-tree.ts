@@ -14,7 +14,7 @@ export interface WorkTree {
   findAbsence(name: string): Absence
 }
 
-export interface WorkTreeListing {
+interface WorkTreeListing {
   /** The files as they are now, each with its name as its URI. A file is only read when its text is needed. */
   files: readonly SourceFile[]
   /** The real name of each file that is listed by a path through a symbolic link. */
@@ -22,7 +22,7 @@ export interface WorkTreeListing {
 }
 
 /** Undefined unless there is certainly nothing at a path. A script probably creates a file that Git ignores. */
-export type Absence = 'missing' | 'ignored' | undefined
+type Absence = 'missing' | 'ignored' | undefined
 
 export interface WorkTreeSettings {
   /** Returns the same object for all files of a repository. It is absent without a file system. */

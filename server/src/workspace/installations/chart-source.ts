@@ -9,7 +9,7 @@ import { formatApplicationTitle } from './application.ts'
 import { readGitRepository } from './git-source.ts'
 import type { SourceReference } from './repository.ts'
 
-export type FindSource = (reference: SourceReference) => KubernetesObject | undefined
+type FindSource = (reference: SourceReference) => KubernetesObject | undefined
 
 /** Reads a reference to a Flux source. Its key is the source's title: "HelmRepository flux-system/podinfo". */
 export function readSourceReference(reference: StructReader, owner: KubernetesObject): SourceReference {

@@ -20,7 +20,7 @@ import type { Applied } from './application.ts'
 import { buildManifest } from './installed-manifests.ts'
 import { installChart } from './releases.ts'
 
-export interface InstallationContext {
+interface InstallationContext {
   project: Project
   kubernetesVersion: string
   installation: Installation

@@ -13,7 +13,7 @@ import { inputsOfValues } from '../targets/gap-inputs.ts'
 import { type Resource, withAssumptions } from '../targets/resource.ts'
 import type { Applied, Context } from './application.ts'
 
-export interface ReleaseSettings
+interface ReleaseSettings
   extends Omit<Release, 'kubernetesVersion'>,
     Pick<InstalledChart, 'inlineValues' | 'installer'> {
   title: string

@@ -10,7 +10,7 @@ import { changeFields, IMAGE_FIELDS } from './field-specs.ts'
 import { matchesPattern } from './patch-target.ts'
 
 /** An item of `images`. Fields that are not set are "". */
-export interface ImageChange {
+interface ImageChange {
   /** A regular expression for the name. It can include the tag. */
   name: string
   newName: string

@@ -16,7 +16,7 @@ export interface PatchOperation {
   value: Node | undefined
 }
 
-export interface PatchResult {
+interface PatchResult {
   root: MappingNode
   /** The path whose value the operation has written or removed. */
   written: Path

@@ -55,7 +55,7 @@ const pathsOfField = ({ merged, old, patch }: Paths, key: string): Paths => ({
 })
 
 /** A value at `path` in the result, which is at `from` in the patch or the old object. */
-export interface MergedValue {
+interface MergedValue {
   path: Path
   source: 'patch' | 'old'
   from: Path

@@ -7,7 +7,7 @@ import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/ch
 import type { Target } from '../targets/target.ts'
 import { deployForParticipants, inOtherNamespace } from './releases.ts'
 
-export interface RelatedSearch<Test> {
+interface RelatedSearch<Test> {
   charts: readonly InstallableChart[]
   /** The candidates that are built already. */
   built: readonly Target[]

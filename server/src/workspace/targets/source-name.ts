@@ -8,7 +8,7 @@ import { elideVariables } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectName } from './resource.ts'
 
-export type NamedSource =
+type NamedSource =
   /** A Flux or Argo CD object, a rule that generates objects, or a Secret or ConfigMap with Helm values. */
   | { type: 'object'; kind: string; namespace: string; name: string }
   /** A remote resource or component of a kustomization. */

@@ -14,12 +14,12 @@ export interface DocumentPart extends YamlDocument {
 }
 
 /** The surroundings of a part, because new text has to match their style. */
-export interface PartContext {
+interface PartContext {
   text: string
   above: readonly Collection[]
 }
 
-export interface SeparatePart {
+interface SeparatePart {
   part: DocumentPart
   /** The position of the part in its document. */
   offset: number

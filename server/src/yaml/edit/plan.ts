@@ -14,7 +14,7 @@ import { removeChild } from './remove.ts'
 import { breaksTemplate } from './template.ts'
 
 /** A document partway through a plan. `pieces` tracks which ranges of the original text remain. */
-export interface EditedDocument {
+interface EditedDocument {
   document(): DocumentPart
   pieces: Pieces
 }

@@ -9,7 +9,7 @@ import { listLayoutLookalikes } from './lookalikes.ts'
 import { listOpenBlocks } from './open-blocks.ts'
 import { findSyntaxSentence } from './sentences.ts'
 
-export interface SyntaxErrorDescription {
+interface SyntaxErrorDescription {
   /** The row of `SYNTAX_SENTENCES` that applies, if any, and its sentence. */
   name?: string
   sentence?: string

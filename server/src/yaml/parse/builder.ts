@@ -1,7 +1,7 @@
 import type { MappingNode, Node, SequenceNode, SyntaxProblem } from '../tree.ts'
 
 /** A collection that is being read. */
-export interface OpenCollection {
+interface OpenCollection {
   node: MappingNode | SequenceNode
   /** The key whose value follows. */
   key: Node | undefined

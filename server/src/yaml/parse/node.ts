@@ -25,7 +25,7 @@ import { type Properties, parseProperties } from './properties.ts'
 /**
  * The context of a node. 'indentless' is inside a block mapping, where a sequence's dashes need no extra indentation.
  */
-export type NodeContext = 'flow' | 'block' | 'indentless'
+type NodeContext = 'flow' | 'block' | 'indentless'
 
 /** parserc.go, yaml_parser_parse_node: a whole alias or scalar, or the start of a collection. */
 export function parseNode(p: Parser, context: NodeContext): void {

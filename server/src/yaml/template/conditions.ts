@@ -5,7 +5,7 @@ import type { TemplatePart } from './part.ts'
  * The conditions for a part of a text: "{{- if .Values.enabled }}"; after an else, also the conditions before it. The
  * span is from the start of the first of these parts to the end of the last.
  */
-export interface TemplateCondition {
+interface TemplateCondition {
   start: number
   end: number
   /** The parts, separated by spaces. */

@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core'
 
 /** A heading, sentence or rule of the answer. */
-export interface AnswerRow {
+interface AnswerRow {
   /** 1 for those that are not below another rule. */
   readonly level: number
   readonly label: string

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { insist } from './insist.ts'
 
 /** What the box at the top of the window shows: palette, quick pick or input box. */
-export interface QuickInput {
+interface QuickInput {
   readonly value: string
   readonly placeholder: string
   /** Text under an input box: the prompt, or what is wrong with the value. */

@@ -80,7 +80,7 @@ const UNDERLINED = `() => {
 }`
 
 /** A place on the screen, in pixels, and in the text: line and column from 1. */
-export interface TextPlace {
+interface TextPlace {
   readonly x: number
   readonly y: number
   readonly line: number

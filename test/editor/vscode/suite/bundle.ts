@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { root } from '../paths.ts'
 
-export interface SuiteBundle {
+interface SuiteBundle {
   /** Absolute path of the suite, a TypeScript file of `describe` and `it` from `mocha`. */
   readonly suite: string
   readonly host: 'node' | 'web'

@@ -1,5 +1,5 @@
 /** The subset of VS Code's `IWorkbenchConstructionOptions` that the tests use. */
-export interface WebWorkbench {
+interface WebWorkbench {
   readonly folderUri: UriParts
   readonly developmentOptions: { readonly extensions: readonly UriParts[]; readonly extensionTestsPath: UriParts }
   /** The next four are code-server's own, which its workbench insists on. */
@@ -10,7 +10,7 @@ export interface WebWorkbench {
   readonly configurationDefaults: Readonly<Record<string, unknown>>
 }
 
-export interface UriParts {
+interface UriParts {
   readonly scheme: string
   readonly authority: string
   readonly path: string

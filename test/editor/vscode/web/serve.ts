@@ -4,13 +4,13 @@ import type { AddressInfo } from 'node:net'
 import { extname, join, normalize } from 'node:path'
 
 /** A web server for one page and some folders of this machine. */
-export interface WebServer {
+interface WebServer {
   /** `127.0.0.1:PORT`. */
   readonly authority: string
   stop(): Promise<void>
 }
 
-export interface Site {
+interface Site {
   /** Folders, each served under /NAME/. */
   readonly folders: Readonly<Record<string, string>>
   /** Texts that are made, by their path; they may need to know the server's address. */

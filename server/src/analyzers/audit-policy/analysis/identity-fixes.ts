@@ -5,7 +5,7 @@ import type { AuditRule } from '../model/model.ts'
 import { auditRuleToJson } from '../model/rule-value.ts'
 
 /** An entry in users or userGroups of a rule. */
-export interface IdentityEntry {
+interface IdentityEntry {
   rule: AuditRule
   list: IdentityList
   index: number

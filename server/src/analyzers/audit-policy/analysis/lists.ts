@@ -17,7 +17,7 @@ import { auditGroupMoveFixes } from './resources/regroup.ts'
 import { createRuleGroupsCache } from './resources/rule-groups.ts'
 
 /** An entry in the `resources` of a rule. */
-export interface EntryResources extends ResourceList {
+interface EntryResources extends ResourceList {
   rule: AuditRule
   entry: GroupResources
 }

@@ -8,7 +8,7 @@ import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 import { ruleFields } from './schema.ts'
 
 /** The place of the object, and whether all of it is readable. */
-export interface SourceLocation {
+interface SourceLocation {
   path: Path
   document: number
   complete: boolean

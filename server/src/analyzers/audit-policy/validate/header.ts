@@ -18,7 +18,7 @@ export type HeaderFault =
   | { fault: 'apiVersion-unknown'; apiVersion: string; internal: boolean }
   | { fault: 'kind-unknown'; kind: string }
 
-export interface TypeHeader {
+interface TypeHeader {
   apiVersion: string | undefined
   kind: string | undefined
 }

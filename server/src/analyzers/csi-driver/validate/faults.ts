@@ -2,7 +2,7 @@ import type { FieldError } from '../../../kubernetes/field-error.ts'
 import type { TokenRequest } from '../model/model.ts'
 
 /** The errors of pkg/apis/storage/validation/validation.go, each with the value that it is about. */
-export type DriverFault =
+type DriverFault =
   | { fault: 'mode-unknown'; mode: string }
   | { fault: 'fs-group-unknown'; written: string }
   | { fault: 'update-period'; seconds: number }

@@ -48,7 +48,7 @@ const LOSSY_FLAGS: readonly LossyFlag[] = [
 ]
 
 /** `effect` is undefined if a template or a variable decides one of the values. */
-export interface FlagLoss {
+interface FlagLoss {
   flag: string
   effect: string | undefined
 }

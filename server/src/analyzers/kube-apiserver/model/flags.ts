@@ -1,7 +1,7 @@
 import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
 
 /** A flag of kube-apiserver. */
-export interface FlagDefinition {
+interface FlagDefinition {
   type: FlagType
   description: string
   default: string

@@ -1,7 +1,7 @@
 import type { FlagType } from './flags.ts'
 
 /** The value of a flag as kube-apiserver reads it, or the error with which it does not start. */
-export type ParsedValue = { value: string | number | boolean } | { error: string }
+type ParsedValue = { value: string | number | boolean } | { error: string }
 
 export function parseFlagValue(type: FlagType, text: string): ParsedValue {
   if (type === 'string') return { value: text }

@@ -14,7 +14,7 @@ export interface GivenFlag {
 }
 
 /** A word that kube-apiserver does not accept. */
-export interface BadFlag {
+interface BadFlag {
   path: Path
   name: string
   text: string

@@ -21,7 +21,7 @@ import type { SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-export interface SideCorrection extends SideEdit {
+interface SideCorrection extends SideEdit {
   /** 'Change "app: countre" to "app: counter" in NetworkPolicy shop/web' */
   title: string
   /** Why it is safe to replace the old value. */

@@ -13,7 +13,7 @@ export interface CalledPort {
   number: number
 }
 
-export interface CallerContext {
+interface CallerContext {
   caller: Caller
   pod: Workload
   port: CalledPort

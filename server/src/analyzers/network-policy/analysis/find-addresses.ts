@@ -2,7 +2,7 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** A host that has the form of a Service's name. */
-export interface WrittenAddress {
+interface WrittenAddress {
   service: string
   /** undefined means the client's own namespace. */
   namespace: string | undefined

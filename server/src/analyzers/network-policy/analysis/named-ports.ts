@@ -6,7 +6,7 @@ import { allPolicyRules } from '../model/parts.ts'
 import type { PolicyInCluster } from './pod-policies.ts'
 import { destinationsOfRule, selectsWholeNamespace } from './selected-pods.ts'
 
-export interface NamedPort {
+interface NamedPort {
   port: PolicyPort
   name: string
   /** All port names of its rule. */

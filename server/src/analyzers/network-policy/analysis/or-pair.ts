@@ -8,7 +8,7 @@ import { isDnsSelector } from './dns.ts'
 import type { PolicyContext } from './policy-context.ts'
 
 /** Two adjacent peers that may have been meant as one. */
-export interface OrPair {
+interface OrPair {
   namespaces: Peer
   pods: Peer
 }

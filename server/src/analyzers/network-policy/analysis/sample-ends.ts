@@ -24,7 +24,7 @@ export const UNMATCHED_PEERS = {
   internet: sampleAddressEndpoint(parseIp('1.2.3.4')),
 }
 
-export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>
+type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>
 
 /**
  * Creates a pod with the selectors' matchLabels, whose other labels are unknown. A verdict that is certain for this pod

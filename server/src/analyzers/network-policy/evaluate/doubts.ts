@@ -12,7 +12,7 @@ import { type AddressEndpoint, type Endpoint, labeledNamespaceOfPod, type PodEnd
 import { matchSelector } from './selector.ts'
 
 /** A condition that an assumption decides. */
-export interface Doubt extends Condition {
+interface Doubt extends Condition {
   /** The assumed case: "namespace watch has no labels except its name". */
   assumed: string
   /** A sentence that says how to get a definite answer. */

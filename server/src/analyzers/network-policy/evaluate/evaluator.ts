@@ -41,7 +41,7 @@ export interface Evaluator {
   policies(side: TrafficSide, pod: PodEndpoint): readonly SelectedPolicy[]
 }
 
-export interface ConnectionDecision extends PortDecision {
+interface ConnectionDecision extends PortDecision {
   egress: SideDecision
   ingress: SideDecision
 }

@@ -27,7 +27,7 @@ export interface PolicyPlaces {
 }
 
 /** Pods that a selector describes. `namespace` is undefined unless it names exactly one. */
-export interface LabeledPods {
+interface LabeledPods {
   namespace: string | undefined
   labels: Labels
 }

@@ -16,7 +16,7 @@ import { formatLabels } from './resolve-ends.ts'
 import type { SideResult } from './results.ts'
 
 /** A connection whose unknown pods have example labels. */
-export interface LabeledConnection {
+interface LabeledConnection {
   connection: Connection
   /** One for each labeled end: "default/db has role=db". A denial says "has only", because a further label may be admitted. */
   formatConditions(isDenied: boolean): string[]

@@ -22,7 +22,7 @@ export interface PeerResult {
   cause: PeerCause
 }
 
-export type PeerCause =
+type PeerCause =
   /** The reasons for a match. `namespace` is that of the policy. */
   | { type: 'selected'; namespace: string }
   | { type: 'in-block'; cidr: string; address: string }

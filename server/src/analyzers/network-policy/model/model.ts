@@ -34,7 +34,7 @@ export const TIERS = ['Admin', 'NetworkPolicy', 'Baseline'] as const
 export type Tier = (typeof TIERS)[number]
 
 /** What administrator policies and Cilium's policies have in addition to a NetworkPolicy. */
-export interface PolicyExtension {
+interface PolicyExtension {
   tier: Tier
   /** The lowest decides first. Only in the tiers Admin and Baseline, and not in a BaselineAdminNetworkPolicy. */
   priority?: number | undefined

@@ -15,7 +15,7 @@ import {
 } from './model.ts'
 
 /** The path of the object, and whether all of its text is readable. */
-export interface PolicyLocation {
+interface PolicyLocation {
   path: Path
   complete: boolean
   /** False if kube-apiserver drops endPort, because its feature gate is off. */

@@ -8,7 +8,7 @@ import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 
 /** Workloads sorted by name: first those in the scope, then the others. */
-export interface ReachEndpoints {
+interface ReachEndpoints {
   workloads: Workload[]
   pods: PodEndpoint[]
   inScope: number

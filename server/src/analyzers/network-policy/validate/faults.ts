@@ -3,7 +3,7 @@ import type { FieldError } from '../../../kubernetes/field-error.ts'
 import type { IPBlock, Peer, PolicyPort } from '../model/model.ts'
 
 /** The errors of pkg/apis/networking/validation/validation.go, each with the invalid value. */
-export type NetworkPolicyFault =
+type NetworkPolicyFault =
   | { fault: 'peer-empty'; peer: Peer }
   | { fault: 'peer-mixed'; peer: Peer }
   | { fault: 'cidr-missing'; block: IPBlock }

@@ -8,7 +8,7 @@ import type { NetworkPolicy } from '../model/model.ts'
 import { canonicalCidrFixes, formatCanonicalAdvice, formatSingleAddressCidr } from './cidr-words.ts'
 
 /** A CIDR range exactly as the policy has it. */
-export interface WrittenCidr {
+interface WrittenCidr {
   text: string
   at: Path
   /** The field path in messages of kube-apiserver. */

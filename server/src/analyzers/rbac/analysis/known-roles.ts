@@ -11,7 +11,7 @@ export const isBuiltInRole = (name: string): boolean =>
   isDefaultRoleName(name) || name.startsWith('kubeadm:') || name === 'extension-apiserver-authentication-reader'
 
 /** The roles in the files, by name, and the known parts of names that a template fills in. */
-export interface KnownRoles {
+interface KnownRoles {
   byName: ReadonlyMap<string, readonly IndexedRole[]>
   /** The roles that a missing name may have been intended for. */
   candidates: readonly IndexedRole[]

@@ -3,7 +3,7 @@ import type { SelectorError } from '../../../objects/validate-selector.ts'
 import type { AggregationRule, AnyBinding, PolicyRule, RoleRef, Subject } from '../model/model.ts'
 
 /** The errors of pkg/apis/rbac/validation/validation.go, each with the part of the object that it is about. */
-export type RbacFault =
+type RbacFault =
   | { fault: 'list-missing'; rule: PolicyRule; list: 'verbs' | 'apiGroups' | 'resources' }
   | { fault: 'urls-in-role'; rule: PolicyRule }
   | { fault: 'urls-with-resources'; rule: PolicyRule }

@@ -4,7 +4,7 @@ import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { AggregationRule, AnyRole, PolicyRule } from '../model/model.ts'
 import type { AnyRbacError, RbacError } from './faults.ts'
 
-export interface RoleValidationOptions {
+interface RoleValidationOptions {
   /** Whether the values of matchExpressions are validated. */
   selectorValues: boolean
 }

@@ -3,7 +3,7 @@ import { cannotBeDisabled, isOwnLine, readSuppression, type SuppressionComment }
 import { notesOnComment, notesOnRule, type SuppressionEntry, type SuppressionNote } from './notes.ts'
 
 /** Accessors for the caller's problem type. Line numbers must match those of `lineOf`. */
-export interface Suppressible<P> {
+interface Suppressible<P> {
   rule(problem: P): string
   line(problem: P): number
   /** The document's text, to which the comments' offsets refer. */

@@ -13,7 +13,7 @@ import type { AuthorStyle } from './style.ts'
 import { quoteForToken, type TypedWord } from './token.ts'
 
 /** The mapping that gets a key. */
-export interface TargetMapping {
+interface TargetMapping {
   schema: Schema
   /** The mapping's path from the object's root. */
   path: Path

@@ -10,7 +10,7 @@ import type { AuthorStyle } from './style.ts'
 import { quoteForToken, type TypedWord } from './token.ts'
 
 /** A mapping with free-form keys, such as labels, in which a key is being completed. */
-export interface KeyTarget {
+interface KeyTarget {
   /** From the document's root to the new key. */
   path: Path
   /** undefined if the mapping does not exist yet. */

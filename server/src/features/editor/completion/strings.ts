@@ -12,7 +12,7 @@ import type { AuthorStyle } from './style.ts'
 import { quoteForToken, rangeBelowKey, type TypedWord } from './token.ts'
 
 /** The text around a value. */
-export interface Wrapping {
+interface Wrapping {
   before: string
   after: string
   inFlow: boolean

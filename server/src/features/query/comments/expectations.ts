@@ -42,7 +42,7 @@ import { describeTypo, describeVagueDenial, findUnknownName, type RequestMistake
 import { describeUnmetExpectation } from './unmet-message.ts'
 
 /** The findings for the comments in one text. Their spans are offsets in the document of `host`. */
-export interface ExpectationProblems {
+interface ExpectationProblems {
   host: KubernetesObject
   findings: readonly Finding[]
 }

@@ -22,7 +22,7 @@ export function encodeJson(value: HclValue): string {
   return json
 }
 
-export interface YamlLine {
+interface YamlLine {
   text: string
   /** The maps that contain the line, the innermost first. A line with only a key counts as part of its value. */
   owners: readonly HclMap[]

@@ -7,7 +7,7 @@ export interface Body {
   blocks: readonly Block[]
 }
 
-export interface Attribute extends Span {
+interface Attribute extends Span {
   value: Expression
 }
 

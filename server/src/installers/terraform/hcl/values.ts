@@ -8,7 +8,7 @@ import { PLACEHOLDER } from '../../../yaml/placeholder.ts'
 export type HclValue = null | boolean | number | string | HclList | HclSet | HclMap | UnknownValue
 export type HclList = readonly HclValue[]
 /** Its items are known and sorted. */
-export type HclSet = ReadonlySet<HclValue>
+type HclSet = ReadonlySet<HclValue>
 export type HclMap = ReadonlyMap<string, HclValue>
 
 /** A value that the files do not decide, or that is sensitive. */

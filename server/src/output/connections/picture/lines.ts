@@ -2,7 +2,7 @@ import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { type DiagramNode, isConnectionDrawn, isNodeIsolated, type NodeContent, verdictBetweenNodes } from './actors.ts'
 import { type ConnectedNode, mergeConnectedNodes } from './gather.ts'
 
-export interface DiagramEdge {
+interface DiagramEdge {
   from: NodeContent
   to: NodeContent
   verdict: ReachVerdict

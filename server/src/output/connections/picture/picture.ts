@@ -31,7 +31,7 @@ export interface PictureNode {
 }
 
 /** A connection that a rule allows. */
-export interface PictureEdge {
+interface PictureEdge {
   /** Numbers of nodes. */
   from: number
   to: number

@@ -100,7 +100,7 @@ export interface TriedReading<T> extends Reading, Result<T> {
   effect: Effect | undefined
 }
 
-export interface TriedReadings<T> {
+interface TriedReadings<T> {
   readings: TriedReading<T>[]
   /** The number of guesses beyond the cap. */
   untried: number

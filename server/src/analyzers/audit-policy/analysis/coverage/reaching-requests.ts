@@ -16,12 +16,12 @@ import { isNamespaceRequest } from '../search/all-requests.ts'
 import { listAuditOperations, listEquivalentRequests, type Operation, type TypicalRequest } from './operations.ts'
 import { generateSenders, isLeaderElection, type Sender } from './senders.ts'
 
-export interface OperationRequest {
+interface OperationRequest {
   operation: Operation
   request: TypicalRequest
 }
 
-export interface ReachingRequest extends OperationRequest {
+interface ReachingRequest extends OperationRequest {
   /** The listed user or group that sends it. */
   senderName: string | undefined
 }

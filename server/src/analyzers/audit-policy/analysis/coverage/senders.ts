@@ -34,7 +34,7 @@ function isComponent(name: string): boolean {
   return name.startsWith('system:')
 }
 
-export interface SenderOptions {
+interface SenderOptions {
   includesComponents: boolean
   /** Returns a name like `example` that no rule lists. */
   invent(example: string): string

@@ -19,7 +19,7 @@ export interface Leak {
   part: 'body' | 'answer'
 }
 
-export interface CredentialLeaks {
+interface CredentialLeaks {
   /** Grouped by rule, in rule order, with one leak per credential. Empty for a partly templated policy. */
   leaks: Leak[][]
   /** False if the policy distinguishes too many requests to search all of them. */

@@ -5,7 +5,7 @@ import { computeLongRunningShare } from './long-running-share.ts'
 import { findOmittedStagePath, isLoggingRule } from './stages.ts'
 
 /** An omitStages list that contains ResponseComplete, so that the log does not show how requests ended. */
-export interface LostOutcome {
+interface LostOutcome {
   owner: AuditPolicy | AuditRule
   /** The place of the item "ResponseComplete". */
   at: Path

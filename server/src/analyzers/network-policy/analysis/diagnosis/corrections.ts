@@ -35,7 +35,7 @@ export interface RuleCorrection {
 }
 
 /** One side of a connection, as a rule sees it. */
-export interface SideOfConnection {
+interface SideOfConnection {
   otherEnd: Endpoint
   destination: Endpoint
   port: Port

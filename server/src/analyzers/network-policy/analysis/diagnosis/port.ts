@@ -22,7 +22,7 @@ import { boundsOfIpBlock, createOpenSamplePod, sampleAddressEndpoint, UNMATCHED_
 import { destinationsOfRule, podsMatchingPeer, selectedPods, selectsWholeNamespace } from '../selected-pods.ts'
 
 /** A port of a pod that a Service sends to. */
-export interface ExposedPort {
+interface ExposedPort {
   pod: Workload
   service: Service
   servicePort: ServicePort

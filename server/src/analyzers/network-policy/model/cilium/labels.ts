@@ -38,7 +38,7 @@ export const isDroppedByCilium = (key: string): boolean =>
   key !== ACCOUNT_KEY && DROPPED.some(prefix => key.startsWith(prefix))
 
 /** A Cilium selector, split into conditions on the pod, the namespace, the entity and the cluster. */
-export interface EndpointSelector {
+interface EndpointSelector {
   podSelector: LabelSelector
   /** undefined if the selector has no condition on the namespace. */
   namespaceSelector: LabelSelector | undefined

@@ -19,13 +19,13 @@ export interface RuleOfPolicy {
 }
 
 /** The first rule with toFQDNs of a policy whose pods have no dns rule. */
-export interface UnlearnedNames extends RuleOfPolicy {
+interface UnlearnedNames extends RuleOfPolicy {
   /** The rules that open the DNS port for these pods, the most widely shared one first. */
   portRules: RuleOfPolicy[]
 }
 
 /** The rule at which a missing dns rule is reported. */
-export interface MissingDnsRule extends RuleOfPolicy {
+interface MissingDnsRule extends RuleOfPolicy {
   names: UnlearnedNames
 }
 

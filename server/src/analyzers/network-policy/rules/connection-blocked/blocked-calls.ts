@@ -16,7 +16,7 @@ import { type BlockedConnection, type BlockingSide, findDenials, toCautiousEndpo
 import { isOppositeDirectionAdmitted } from './opposite-direction.ts'
 import { isExplainedByOtherWarning } from './other-warnings.ts'
 
-export interface BlockedCall extends BlockedConnection {
+interface BlockedCall extends BlockedConnection {
   setting: Setting
 }
 

@@ -109,7 +109,7 @@ function createPodLister(cluster: ManifestIndex): (account: Identity, secrets: r
   }
 }
 
-export interface EntranceLister {
+interface EntranceLister {
   ofIdentity(identity: Identity): Entrance[]
   /** These lead to every account of the namespace. */
   ofNamespace(namespace: string): Entrance[]

@@ -18,7 +18,7 @@ export interface HeldPermission {
   isCertain: boolean
 }
 
-export interface WantedPermission {
+interface WantedPermission {
   group: string
   resource: string
   verbs: readonly string[]

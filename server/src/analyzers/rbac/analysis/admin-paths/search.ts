@@ -30,7 +30,7 @@ export const listPathLinks = (path: AdminPath): AdminPath[] => {
 }
 
 /** Returns the best path of any identity: a certain one if there is one, and then the shortest. */
-export type FindPath = (identity: Identity, furtherSteps?: readonly Step[]) => AdminPath | undefined
+type FindPath = (identity: Identity, furtherSteps?: readonly Step[]) => AdminPath | undefined
 
 export interface PathGraph {
   identities: readonly Identity[]

@@ -5,7 +5,7 @@ import { formatShortList, joinShortList, unquoted } from '../../../shared/quotin
 import type { ValueSyntax } from './value-syntax.ts'
 
 /** Why a value is not valid. */
-export interface ValueProblem {
+interface ValueProblem {
   /** The valid values, for a sentence. */
   takes: string
   /** The invalid part; undefined if the whole value is. */

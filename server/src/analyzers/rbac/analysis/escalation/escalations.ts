@@ -67,7 +67,7 @@ export interface Escalation {
   account?: { name: string; namespaces: ReadonlySet<string> }
 }
 
-export interface StepDefinition {
+interface StepDefinition {
   /** A key of STEP_LISTERS in `admin-paths/steps.ts`. */
   type: string
   /** What the step does with its pod or account, after "can". */

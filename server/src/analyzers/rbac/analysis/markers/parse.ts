@@ -33,7 +33,7 @@ export interface Marker extends Span {
   role: { namespace: string; roleName: string }
 }
 
-export interface MarkerArgument extends Span {
+interface MarkerArgument extends Span {
   name: string
   /** False for a word without "=", as "list" in "verbs=get,list". */
   hasValue: boolean
@@ -41,7 +41,7 @@ export interface MarkerArgument extends Span {
   items: readonly MarkerItem[]
 }
 
-export interface MarkerItem extends Span {
+interface MarkerItem extends Span {
   /** Without its quotes. */
   text: string
 }

@@ -24,7 +24,7 @@ export interface BucketContext {
   namedResources: ReadonlySet<string>
 }
 
-export interface ReviewedEntry extends EvaluatedKey {
+interface ReviewedEntry extends EvaluatedKey {
   entry: BucketEntry
 }
 

@@ -11,7 +11,7 @@ import type { RbacContext } from '../rbac-context.ts'
 import type { AnnotatedRole, BucketCluster } from './bucket-cluster.ts'
 
 /** A RoleBinding to a ClusterRole whose annotation the webhook ignores. */
-export interface IgnoredClusterRole {
+interface IgnoredClusterRole {
   name: string
   namespace: string
   /** Whether a Role with the same name exists, which the webhook reads instead. */

@@ -22,7 +22,7 @@ export interface KnownAccount {
 }
 
 /** The service accounts in the files. */
-export interface KnownAccounts {
+interface KnownAccounts {
   named(name: string): readonly KnownAccount[]
   in(namespace: string): readonly KnownAccount[]
 }

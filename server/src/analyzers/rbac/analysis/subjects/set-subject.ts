@@ -6,7 +6,7 @@ import type { Subject } from '../../model/model.ts'
 import { RBAC_GROUP } from '../../model/names.ts'
 
 /** The intended subject. */
-export interface IntendedSubject {
+interface IntendedSubject {
   kind: 'User' | 'Group' | 'ServiceAccount'
   name: string
   namespace?: string

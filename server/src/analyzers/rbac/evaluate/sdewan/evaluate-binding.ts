@@ -8,7 +8,7 @@ import { rbacObjectTitle } from '../rbac-index.ts'
 import type { BindingResult, EvaluatedBinding, EvaluatedEntry, GuardedWrite } from './results.ts'
 
 /** Returns a role's permission annotation, cached across requests. */
-export type ReadAnnotation = (role: NonNullable<EvaluatedBinding['role']>) => Annotation | undefined
+type ReadAnnotation = (role: NonNullable<EvaluatedBinding['role']>) => Annotation | undefined
 
 /**
  * Evaluates a binding as bucket_permission_webhook.go does. For a RoleBinding, it reads the Role with that name in its

@@ -5,7 +5,7 @@ import type { Annotation } from '../../model/sdewan/annotation.ts'
 import type { BucketEntry } from '../../model/sdewan/entries.ts'
 import type { BucketNames } from '../../model/sdewan/names.ts'
 
-export type BucketOutcome = NonNullable<RbacOutcome['bucketPermission']>
+type BucketOutcome = NonNullable<RbacOutcome['bucketPermission']>
 
 /** The webhook's decision after RBAC, and the steps that explain it. */
 export interface BucketResult {

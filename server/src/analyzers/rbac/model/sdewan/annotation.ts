@@ -16,7 +16,7 @@ import { findJsonFaults } from './faults/find-faults.ts'
  * "misshapen" ignored because a part has the wrong type, or "read". "unknown": a template writes a part of it.
  * "not-string": kube-apiserver rejects the object.
  */
-export type AnnotationState = 'not-string' | 'absent' | 'unknown' | 'broken' | 'misshapen' | 'read'
+type AnnotationState = 'not-string' | 'absent' | 'unknown' | 'broken' | 'misshapen' | 'read'
 
 /** The permission annotation of an object, and the JSON in it with its place in the document. */
 export interface Annotation {

@@ -4,7 +4,7 @@ import { type BucketNames, bucketResources, suggestPlural } from './names.ts'
 import { filterByBucketPattern, isBucketPattern, isMatchAllPattern } from './pattern.ts'
 
 /** Why a key of the annotation matches no guarded resource. */
-export type KeyFault = WrongKey | { type: 'unguarded'; resource: string }
+type KeyFault = WrongKey | { type: 'unguarded'; resource: string }
 
 interface WrongKey {
   /** The first mistake, if there are several. */

@@ -2,7 +2,7 @@ import type { AnyRole, PolicyRule } from '../model.ts'
 import { type BucketNames, bucketResources } from './names.ts'
 
 /** A place where the rules of a role name a resource of the guarded group. */
-export interface GuardedResourceUse {
+interface GuardedResourceUse {
   rule: PolicyRule
   /** The index in rule.resources. */
   index: number

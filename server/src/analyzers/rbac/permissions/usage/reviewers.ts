@@ -13,7 +13,7 @@ export const REVIEW_GROUP = 'authorization.k8s.io'
 export const REVIEWS = ['subjectaccessreviews', 'localsubjectaccessreviews']
 
 /** A service account that sends reviews whose bodies are not in the log. */
-export interface Reviewer {
+interface Reviewer {
   holder: string
   namespace: string
   /** A binding in the files names it. */
@@ -22,7 +22,7 @@ export interface Reviewer {
 }
 
 /** Why a role's permissions may be needed for a review. */
-export interface ReviewDoubts {
+interface ReviewDoubts {
   ofRole: string | undefined
   /** A proxy asks for "get" if its caller reads. */
   ofGet: string | undefined

@@ -10,7 +10,7 @@ import type { PolicyRule } from '../../model/model.ts'
 import type { LogEvidence, RoleUsers } from './role-users.ts'
 
 /** One verb on one item of a rule's resources. */
-export interface SinglePermission {
+interface SinglePermission {
   rule: PolicyRule
   verb: string
   apiGroup: string
@@ -27,7 +27,7 @@ export interface ReasonContext extends LogEvidence {
   definitions: readonly Definition[]
 }
 
-export interface UnknownReason {
+interface UnknownReason {
   reason: string
   droppingRule?: DroppingRule
 }

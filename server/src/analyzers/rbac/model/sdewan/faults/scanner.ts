@@ -3,7 +3,7 @@ import type { SpanEdit } from '../../../../../yaml/span-edit.ts'
 import { deletion, insertion } from '../../../../../yaml/span-edit.ts'
 import type { Fault, FaultType } from './fault.ts'
 
-export interface OpenBracket {
+interface OpenBracket {
   bracket: '{' | '['
   entries: number
 }
