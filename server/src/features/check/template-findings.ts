@@ -42,8 +42,9 @@ export function withoutTemplateArtifacts(findings: Finding[], object: Kubernetes
 const isFromGuessedTree = (finding: Finding, object: KubernetesObject): boolean =>
   findStartOffset(finding, object) >= (object.document.guessedFrom ?? Number.POSITIVE_INFINITY)
 
-/** An action that prints something at the start of a line, or that indents its output. */
-const PRINTED_STRUCTURE = /^[ \t-]*\{\{-?(?![- ]*(?:if|else|end|with|range|define|\/\*|\$\w* *:?=)\W)|indent\b/m
+/** An action that prints something at the start of a line, that indents its output, or that removes the next line's indentation. */
+const PRINTED_STRUCTURE =
+  /^[ \t-]*\{\{-?(?![- ]*(?:if|else|end|with|range|define|\/\*|\$\w* *:?=)\W)|indent\b|-\}\}\r?\n[ \t]/m
 
 /**
  * Checks the template again with only the finding's branch, and returns the findings at the same place. A corrected

@@ -4,7 +4,6 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Unknown } from '../installation.ts'
 import type { Paths } from './paths.ts'
-import type { PackagedChart } from './published-charts.ts'
 import type { Scope } from './scope.ts'
 import { isKnown, ROOT, type Symbols, splitWords } from './symbols.ts'
 import { dirname } from './words.ts'
@@ -19,6 +18,16 @@ export interface HelmCall {
   namespace: string | undefined
   /** The number of files that were written before it. */
   writes: number
+}
+
+export interface PackagedChart {
+  /** An absolute path. */
+  folder: string
+  name: string
+  version: string
+  /** Set once it is pushed. */
+  pushed?: { url: string; archive: string }
+  guards: Scope['guards']
 }
 
 /** One evaluation of a script, a target or a job. */

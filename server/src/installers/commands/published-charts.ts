@@ -2,22 +2,12 @@
 
 import { fileNameOfPath } from '../../base/file-names.ts'
 import { parseArguments } from './flags.ts'
-import type { Run } from './programs.ts'
+import type { PackagedChart, Run } from './programs.ts'
 import type { Scope } from './scope.ts'
 import { toAbsoluteInShell } from './variables.ts'
 
-export interface PackagedChart {
-  /** An absolute path. */
-  folder: string
-  name: string
-  version: string
-  /** Set once it is pushed. */
-  pushed?: { url: string; archive: string }
-  guards: Scope['guards']
-}
-
 const readField = (text: string, key: string): string | undefined =>
-  new RegExp(`^${key}: *["']?([\\w.+-]+)`, 'm').exec(text)?.[1]
+  [...text.matchAll(/^(\w+): *["']?([\w.+-]+)/gm)].find(([, name]) => name === key)?.[2]
 
 const readVersionFlag = (words: readonly string[], { symbols }: Scope): string | undefined =>
   parseArguments(words, symbols).flags.findLast(({ name }) => name === 'version')?.value
