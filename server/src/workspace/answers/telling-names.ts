@@ -1,4 +1,4 @@
-/** What names suggest. This only decides which doubts are raised, and never a verdict. */
+/** What names suggest. This only decides which other readings are tried, and so whether an answer is definite. */
 
 const SAMPLE_PATH =
   /(?:^|[/._-])(?:examples?|samples?)(?:$|[/._-])|(?:^|\/)(?:ci|docs?|e2e|(?:unit)?tests?|testdata)\//i
