@@ -67,22 +67,23 @@ const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
 /** The files of `isManifestFileName`, and some more that end in ".j2", for an editor's search. */
 export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.env,.sourceignore,Kustomization}`
 
-const SCRIPT = /\.(?:sh|bash|ps1|cmd|bat|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile)$/
+const SCRIPT =
+  /\.(?:sh|bash|ps1|cmd|bat|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile|[Jj]ustfile|\.envrc)$/
 
 const PROGRAM = /\.(?:groovy|py|[Jj]enkinsfile)$|(?:^|[/\\])Jenkinsfile(?:[._-](?!.*\.(?:ya?ml|json|md)$)[^/\\]*)?$/
 
 /** A Jenkinsfile, Groovy or Python. Python keeps the packages of a virtual environment in site-packages. */
 export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
 
-/** Whether a program has nothing to do with an installation. A post-renderer reads standard input. A repository can have thousands of other files. */
+/** Whether a program has nothing to do with an installation. A post-renderer reads standard input, and a caller names a script or make. A repository can have thousands of other files. */
 export const isUnrelatedProgram = (path: string, text: string): boolean =>
-  isProgramFileName(path) && !/helm|terraform|terragrunt|tofu|TF_VAR_|stdin|fileinput/i.test(text)
+  isProgramFileName(path) && !/helm|terraform|terragrunt|tofu|TF_VAR_|stdin|fileinput|\.sh\b|["'`]make\b/i.test(text)
 
 /** Terragrunt can include any such file. Hidden ones are locks and the settings of linters. */
 export const isTerragruntFile = (path: string): boolean =>
   /(?:^|[/\\])[^./\\][^/\\]*\.hcl$/.test(path) && !/\.terra(?:form|grunt-cache)[/\\]/.test(path)
 
-/** A shell script, a Makefile, a Tiltfile, a program or a file of Terragrunt. It has no YAML documents. */
+/** A shell script, a Makefile, a Tiltfile, a justfile, a program or a file of Terragrunt. It has no YAML documents. */
 export const isScriptFileName = (path: string): boolean =>
   SCRIPT.test(path) || isProgramFileName(path) || isTerragruntFile(path)
 
@@ -104,7 +105,7 @@ export const isInstallerFileName = (path: string): boolean =>
 
 /** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
 export const INSTALLER_FILES_GLOB =
-  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
+  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
 
 /** Whether installers can need a file's text. A template with values often has the extension of a manifest. */
 export const mayMatterToInstallers = (path: string): boolean =>

@@ -33,7 +33,7 @@ export const isGlobTooLarge = (pattern: string): boolean =>
 /** A glob that is too large only matches itself. */
 export function compileGlob(pattern: string): Glob {
   if (isGlobTooLarge(pattern)) return path => path === pattern
-  const glob = new Minimatch(escapeOtherSyntax(normalize(pattern)), OPTIONS)
+  const glob = new Minimatch(escapeOtherSyntax(normalize(normalizeAlternatives(pattern))), OPTIONS)
   // With the slash, "a/**" also matches the folder "a" itself.
   return path => glob.match(`${normalize(path)}/`)
 }
@@ -45,3 +45,6 @@ const normalize = (path: string): string =>
     .filter(segment => segment !== '' && segment !== '.')
     .map(segment => (segment === '..' ? '\0' : segment))
     .join('/')
+
+const normalizeAlternatives = (pattern: string): string =>
+  pattern.replaceAll(/(?<=[{,])\.\//g, '').replaceAll(/(?<=[{,])\.\.(?=\/)/g, '\0')

@@ -62,7 +62,10 @@ const rowsOf = (html: string): string[] =>
 test('a page of permissions links each cell to its rule, and lists roles that are not in the files', () => {
   const html = renderPermissionsPage('Permissions of <alice>', permissions([ROLES], { user: '<alice>' }), 'n')
   assert.deepEqual(rowsOf(html), ['Resource | get', 'in shop', 'pods | [✓](4)'])
-  assert.match(html, /title="get on pods \(core\) in shop.&#10;Role shop\/reader rule 1, RoleBinding shop\/b, User &lt;al/)
+  assert.match(
+    html,
+    /title="get on pods \(core\) in shop.&#10;Role shop\/reader rule 1, RoleBinding shop\/b, User &lt;al/,
+  )
   assert.match(html, /Depends on what RoleBinding shop\/c grants to User &lt;alice&gt; with ClusterRole elsewhere/)
   assert.ok(!html.includes('<alice>'))
 })

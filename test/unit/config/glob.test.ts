@@ -21,6 +21,7 @@ const globs: [pattern: string, matching: string[], other: string[]][] = [
   ['!(a)+(b)\\#', ['!(a)+(b)\\#'], ['b']],
   ['vendor/**', ['vendor', 'vendor/.a'], ['vendored']],
   ['**/*.yaml', ['../a.yaml', '../../b/a.yaml'], ['../a.json']],
+  ['{./a,../b}/*', ['a/c', '../b/c'], ['b/c']],
   ['a.b', ['a.b'], ['aXb']],
 ]
 

@@ -6,10 +6,7 @@ import { listAnd, listOr } from '../../base/wording.ts'
 import { urlPatternPrefix } from '../../kubernetes/url-patterns.ts'
 import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from './quoting.ts'
 
-type PermissionTarget = Record<
-  'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs',
-  readonly string[]
->
+type PermissionTarget = Record<'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs', readonly string[]>
 
 interface PermissionStyle {
   joinList: typeof joinShortList

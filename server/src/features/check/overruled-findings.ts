@@ -35,10 +35,10 @@ export function withoutAcceptedOutput(
   builds: readonly BuiltObject[],
 ): SourceFinding[] {
   // An audit policy, or an object in a ConfigMap, is printed without being checked.
-  const isPrintedAs = memoize((kind: string | undefined) =>
+  const isPrintedAs = memoize((apiVersion: string | undefined) =>
     createPrintedTest(
       document,
-      builds.filter(({ object }) => object.kind === kind && object.outerPath.length === 0),
+      builds.filter(({ object }) => object.apiVersion === apiVersion && object.outerPath.length === 0),
     ),
   )
   const outputRules = new Set(outputFindings.map(({ finding }) => finding.rule))
@@ -47,7 +47,7 @@ export function withoutAcceptedOutput(
     report.analyzer.storage !== undefined &&
     report.object.document === document &&
     !outputRules.has(report.finding.rule) &&
-    isPrintedAs(report.object.kind)(findStartOffset(report))
+    isPrintedAs(report.object.apiVersion)(findStartOffset(report))
   return textFindings.filter(report => !isOverruled(report))
 }
 

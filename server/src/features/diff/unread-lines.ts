@@ -2,7 +2,7 @@
 
 import type { Diff, NotCompared } from '../../api/diff.ts'
 import { isInstallerFileName } from '../../base/file-names.ts'
-import { mapVersions, otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
+import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { isInstallerOfTest } from '../../workspace/project/test-data.ts'
@@ -11,7 +11,11 @@ import { ACCESS_TEXT, AUTHORIZATION_SETTING } from './access-fields.ts'
 import { findChangedFiles } from './changed-files.ts'
 import { listEntries } from './merge.ts'
 
-const GRANT = /\bcluster-admin\b|\bcreate +(?:cluster)?role(?:binding)?\b/
+/** cluster-admin as a whole value, and the commands of kubectl. SQL also has "create role". */
+const GRANT =
+  /(?<![\w/.-])cluster-admin(?![\w/.-])|\bcreate +(?:clusterrole(?:binding)?\b|rolebinding\b|role\b(?=.*--verb))/
+
+const MESSAGE = /^[@-]?(?:echo|printf?|log\w*(?:\.\w+)?)\b[^|>]*$/
 
 /** `unusedFiles` are the changed YAML files that no build reads. A file that `known` already points to is left out. */
 export function listUnreadLines(
@@ -29,10 +33,17 @@ export function listUnreadLines(
     ({ path }) => isInstallerFileName(path) && !snapshots.after.project().charts.isOfChart(path),
   )
   const paths = new Set([...installerFiles, ...unusedFiles].map(({ path }) => path))
-  return [...paths]
-    .filter(path => !listedPaths.has(path) && !isInstallerOfTest(path, settings))
-    .flatMap(path => {
-      const word = findChangedWord(mapVersions(version => snapshots[version].project().fileAt(path)?.text() ?? ''))
+  const texts = [...paths]
+    .filter(path => !isInstallerOfTest(path, settings))
+    .map(path => ({ path, ...mapVersions(version => snapshots[version].project().fileAt(path)?.text() ?? '') }))
+  // A file that has only moved has no changed line.
+  const hasMoved = (version: Version, text: string) =>
+    texts.some(each => each[version] === '' && each[otherVersion(version)] === text)
+  return texts
+    .filter(({ path }) => !listedPaths.has(path))
+    .filter(each => !VERSIONS.some(version => each[otherVersion(version)] === '' && hasMoved(version, each[version])))
+    .flatMap(({ path, ...versions }) => {
+      const word = findChangedWord(versions)
       // The line itself can have a secret.
       return word
         ? { target: nameOf(path), reason: `a line with "${word}" in ${nameOf(path)}, which is not evaluated` }
@@ -47,7 +58,7 @@ function findChangedWord(texts: Versions<string>): string | undefined {
   const statements = mapVersions(version => new Set(splitStatements(texts[version])))
   return VERSIONS.flatMap(version =>
     [...statements[version]]
-      .filter(statement => !statements[otherVersion(version)].has(statement))
+      .filter(statement => !statements[otherVersion(version)].has(statement) && !MESSAGE.test(statement))
       .flatMap(statement => patterns[version].flatMap(pattern => pattern.exec(statement)?.[0] ?? [])),
   ).at(-1)
 }

@@ -50,10 +50,16 @@ function mayPassVariable({ file, before, after }: Mention, ownFiles: readonly Ch
   return /^["']?\s*(?:[?+!]?=|:|<<)/.test(after) || /\bname: *["']?$/.test(before)
 }
 
+/** A file such as .env is not loaded, and can set any variable of the Makefile that includes it. */
+const includesUnreadFile = (file: ChartFile, inputs: ReadonlySet<ChartFile>): boolean =>
+  Array.from(file.text().matchAll(/^[-s]?include +(\S+)/gm), ([, path = '']) => fileNameOfPath(path)).some(
+    name => ![...inputs].some(({ path }) => fileNameOfPath(path) === name),
+  )
+
 function isPassed({ key }: UnknownValue, file: ChartFile, { paths, inputs }: Run): boolean {
   const find = findMentions(paths.files)
   if (key === '$@') return find(fileNameOfPath(file.path)).some(each => each.file !== file && mayPassArguments(each))
-  return find(key.slice(1)).some(each => mayPassVariable(each, [file, ...inputs]))
+  return includesUnreadFile(file, inputs) || find(key.slice(1)).some(each => mayPassVariable(each, [file, ...inputs]))
 }
 
 const describeOmission = ({ key, fallback }: UnknownValue, { path }: ChartFile): string =>

@@ -1,6 +1,6 @@
 /** Builds the releases of one script, job or helmfile. */
 
-import { fileNameOfPath } from '../../base/file-names.ts'
+import { fileNameOfPath, isTerraformFile } from '../../base/file-names.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
@@ -95,8 +95,10 @@ export const identifyInstallation = ({
   inputs,
   releases,
   isPublished,
+  assumptions = [],
 }: Installation): InstallationIdentity => ({
   name,
+  omitsArguments: assumptions.length > 0 && !isTerraformFile(file.path),
   isPublished,
   alternatives,
   usedPaths: new Set([file.path, ...inputs, ...releases.flatMap(listValuesPaths)]),

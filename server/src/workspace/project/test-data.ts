@@ -30,9 +30,9 @@ export function findTestFolder(path: string, { repository, namedPaths = [] }: Te
 export const isTestValuesFile = (path: string, settings: TestDataSettings): boolean =>
   /(?:^|\/)ci\/[^/]*$/.test(path) || findTestFolder(path, settings) !== undefined
 
-/** A folder such as envs/test/ is a real environment. */
+/** A folder such as envs/test/ or shop-test/ is a real environment. */
 const TEST_OR_EXAMPLE =
-  /(?:^|[/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata)(?:$|[/._@-])|(?:^|(?<!\b(?:envs?|environments?|stages?|clusters?))\/)(?:[^/]*[_-])?test\//i
+  /(?:^|[/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata|conftest)(?:$|[/._@-])|(?:(?:^|\/)test_[^/]*|_test)\.py\b|(?:^|(?<!\b(?:envs?|environments?|stages?))\/)(?:(?:[^/]*[_-])?(?:load|scale|perf|stress|unit|conformance)[_-])?test\//i
 
 /** A job such as deploy-and-smoke installs something before it tests that. */
 const LATER_STEP = /[_-](?:and|then)[_-][^/@]*/g

@@ -26,7 +26,9 @@ export function* findOutsideInstallers<T>(context: QueryContext<T>, row: Row<T>)
   if (uris.length === 0 || !snapshot.memo(hasOutsideInstaller)) return []
   const [, ...repositories] = yield* snapshot.memo(createDependentsFinder)(uris)
   const otherRows = yield* mapTask(repositories, repository => listInstalledRows(context, repository))
-  const differing = otherRows.flat().find(installedRow => !isSameResult(installedRow, row, query))
+  const differing = otherRows
+    .flat()
+    .find(installedRow => !isSameResult(installedRow, row, query) || omitsArguments(installedRow))
   if (!differing) return []
   const reason = `${differing.name}, which is outside of these folders`
   const remedy = createRemedy('configure-targets', 'ask in the whole repository')
@@ -50,8 +52,14 @@ function* listInstalledRows<T>({ query, options }: QueryContext<T>, { snapshot }
   const selection = yield* selectTargets(snapshot, toSelectionQuery(query), options)
   if (selection.isEmpty) return []
   const installed = selection.clusters.filter(({ targets }) =>
-    targets.some(target => target.installation || isEntryPoint(target)),
+    targets.some(
+      target => target.installation || isEntryPoint(target) || (!isChart(target) && target.releases?.length),
+    ),
   )
   const context = createQueryContext(snapshot, { ...selection, clusters: installed }, query, options)
   return installed.length > 0 ? yield* evaluateRows(context, installed) : []
 }
+
+/** Only the installer's own inputs are loaded, so a caller that passes further flags would be missed. */
+const omitsArguments = ({ cluster }: Row<unknown>): boolean =>
+  cluster.targets.some(({ installation }) => installation?.omitsArguments)
