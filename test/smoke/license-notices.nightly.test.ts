@@ -13,7 +13,8 @@ afterAll(() => rmSync(folder, { recursive: true }))
 function bundledPackages(bundles: readonly string[]): string[] {
   const sources = bundles.flatMap(file => JSON.parse(readFileSync(`${file}.map`, 'utf8')).sources as string[])
   const names = sources.flatMap(source => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? [])
-  return [...new Set(names)].sort()
+  // The grammar is embedded through a generated file, so no source map names it.
+  return [...new Set([...names, '@tree-sitter-grammars/tree-sitter-hcl'])].sort()
 }
 
 function licenseOf(name: string): string {

@@ -1,4 +1,5 @@
-import { braceExpand, Minimatch } from 'minimatch'
+// The main entry is a bundle, whose dependencies would be missing from the license notices.
+import { braceExpand, Minimatch } from 'minimatch/raw'
 import { INPUT_LIMITS } from '../base/limits.ts'
 
 /**

@@ -28,9 +28,17 @@ const titlesFor = (text: string, request: string) =>
 
 describe('the role of a program', () => {
   it('is extended at its scope, and the second edit only grants the request', () => {
-    assert.deepEqual(titlesFor(boundRole('web', rule('pods')), 'delete pods a -n blog'), [
+    assert.deepEqual(titlesFor(boundRole('web', rule('pods', 'get, patch')), 'delete pods a -n blog'), [
       'Add delete on pods to ClusterRole web (for all namespaces)',
       'Grant delete on pods named a to shop/web (new Role in blog)',
+    ])
+  })
+
+  it('gets its first write only in the namespace of the request', () => {
+    assert.deepEqual(titlesFor(boundRole('web', rule('pods')), 'delete pods a -n blog'), [
+      'Grant delete on pods to shop/web (new Role in blog)',
+      'Grant delete on pods named a to shop/web (new Role in blog)',
+      'Add delete on pods to ClusterRole web (for all namespaces)',
     ])
   })
 

@@ -44,8 +44,9 @@ export function* computeNetworkReach(
   const knownEnds = yield* listKnownEnds(policies, cluster)
   const { members, placeholders } = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
+  const hasDoubts = policies.some(canRestOnAssumption)
   const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))].map(
-    pod => addDoubts(pod, policies),
+    pod => (hasDoubts || !pod.workload || pod.isDnsPortAssumed ? addDoubts(pod, policies) : pod),
   )
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const memberClasses = podClasses.slice(0, members.length)
@@ -86,6 +87,11 @@ export function* computeNetworkReach(
     leftOut: requestedCount - inScopeCount,
   }
 }
+
+/** A doubted workload is evaluated apart from the selectors that fit it, which doubles the work. Only namespaces and addresses are doubted. */
+const canRestOnAssumption = ({ api, policy }: IndexedPolicy): boolean =>
+  api !== 'kubernetes' ||
+  [...policy.ingress, ...policy.egress].some(({ peers }) => peers.some(peer => peer.namespaceSelector || peer.ipBlock))
 
 /**
  * As in `explain`, assumptions about a workload can make its verdicts uncertain. For the cluster DNS, that is only worth
