@@ -97,12 +97,12 @@ test('an exact edit allows a denied request, and changes no other answer', async
   }
 })
 
-test('after the first edit, a program can go on working', async () => {
+test('after the first edit, a program that writes in all namespaces can go on working', async () => {
   const [home = '', tenant = ''] = NAMESPACES
   const user = `system:serviceaccount:${home}:manager`
   const header = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: manager}'
   let text = [
-    `${header}\nkind: ClusterRole\nrules:\n- {apiGroups: [""], resources: [pods], verbs: [get]}\n`,
+    `${header}\nkind: ClusterRole\nrules:\n- {apiGroups: [""], resources: [pods], verbs: [get, patch]}\n`,
     `${header}\nkind: ClusterRoleBinding\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: manager}`,
   ].join('---\n')
   text += `\nsubjects: [{kind: ServiceAccount, name: manager, namespace: ${home}}]\n`
