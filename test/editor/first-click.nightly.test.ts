@@ -49,8 +49,7 @@ test('these words stay after a change of a field, but not for a typed request', 
     await eventually(async () => assert.equal((await code.form.read()).at(-1), 'Port: TCP 81'))
     await seeAnswer(code, /^.* without this NetworkPolicy\n/)
     await code.explainText('shop/(app=api) -> shop/(app=db) 81')
-    await seeAnswer(code, /^Allowed by default\n/)
-    assert.ok((await countGreen(code)) > 0)
+    await seeAnswer(code, /^Allowed by these files\nNetworkPolicy db has an error\./)
   })
 })
 

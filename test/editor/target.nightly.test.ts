@@ -47,7 +47,8 @@ async function askInTemplate(code: VsCode): Promise<void> {
   await shows(code, 'shop')
   await repeatGesture('hover over podSelector', async () => assert.match(await code.hover('podSelector'), /shop-db/))
   await code.explainText('blog-web -> blog-db 6432')
-  await says(code, /^Denied/)
+  await says(code, /^Allowed in shop with envs\/prod\.yaml$/)
+  assert.match(await code.answerPage.locator('main').innerText(), /Denied\s+shop with the default values/)
 }
 
 async function selectRelease(code: VsCode): Promise<void> {
