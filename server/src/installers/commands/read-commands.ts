@@ -32,7 +32,7 @@ function runWindowsScript(file: ChartFile, run: Run): void {
   new Shell(run, scope).runScript(parseEmbeddedScript(code, file, { start: 0, end: file.text().length }))
 }
 
-/** Words such as "installed" and comments are no subcommand, but a sourced file can have one. */
+/** Skips a script without the word "install" or "upgrade" outside of its comments, unless it sources another file. */
 const mayRunInstall = prefilter((file: ChartFile) =>
   /\b(?:install|upgrade)\b|(?:^|[;&|(){!]|\b(?:if|then|else|do|eval|command))[ \t"']*(?:source|\.)\s/m.test(
     file.text().replace(/^[ \t]*#.*/gm, ''),
