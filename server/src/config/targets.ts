@@ -17,6 +17,7 @@ export const TARGET_EXAMPLES: Examples<Required<TargetSetting>> = {
   helm: 'charts/shop',
   values: ['values-production.yaml'],
   set: ['web.replicas=2'],
+  apiVersions: ['cilium.io/v2'],
   release: 'shop',
   namespace: 'shop',
   context: 'prod-eu',
@@ -24,7 +25,7 @@ export const TARGET_EXAMPLES: Examples<Required<TargetSetting>> = {
 }
 
 const SOURCES = ['kustomize', 'helm', 'context'] as const
-const OF_HELM = ['values', 'set', 'release'] as const
+const OF_HELM = ['values', 'set', 'apiVersions', 'release'] as const
 
 export function readTargetSetting(value: Located, reading: SettingContext): Target | undefined {
   const setting = readTextSettings<TargetSetting>(value, reading, TARGET_EXAMPLES)

@@ -130,7 +130,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'targets that cannot be rendered',
     'targets:\n  a: {kustomise: overlays/a}\n  b: {kustomize: b, context: b}\n  c: {context: c, values: [c.yaml]}\n  d: {helm: d, namespace: D_D}\n',
     [
-      '2:7-16 config/invalid-value: This has no effect: there is no setting "kustomise". Did you mean "kustomize"? The valid keys are kustomize, helm, values, set, release, namespace, context and expect.',
+      '2:7-16 config/invalid-value: This has no effect: there is no setting "kustomise". Did you mean "kustomize"? The valid keys are kustomize, helm, values, set, apiVersions, release, namespace, context and expect.',
       '2:6-29 config/invalid-value: A target has one of these keys: kustomize, helm, context.',
       '3:6-32 config/invalid-value: A target has one of these keys: kustomize, helm, context.',
       '4:6-36 config/invalid-value: "values" needs "helm".',

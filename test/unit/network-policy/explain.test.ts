@@ -347,7 +347,10 @@ spec: {podSelector: {matchLabels: {app: cache}}}
     const pod = `${WEB.replace('apps/v1', 'v1').replace('kind: Deployment', 'kind: Pod').replace('metadata: { name: web, namespace: shop }', 'metadata: { name: web, namespace: shop, labels: { app: web } }')}status: { podIP: 10.244.0.7 }\n`
     const rules = '[{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: web } } }] }]'
     assert.equal(ask('10.244.0.7 -> db/postgres 5432', ingress(rules), `${pod}---${POSTGRES}`).outcome.allowed, true)
-    assert.equal(ask('10.244.0.8 -> db/postgres 5432', ingress(rules), `${pod}---${POSTGRES}`).outcome.allowed, false)
+    const askFrom = (address: string) => ask(`${address} -> db/postgres 5432`, ingress(rules), `${pod}---${POSTGRES}`)
+    assert.equal(askFrom('10.0.0.8').outcome.allowed, false)
+    // This address can be another replica.
+    assert.equal(askFrom('10.244.0.8').outcome.allowed, 'depends')
   })
 
   it('shows template values in names as {{…}}', () => {

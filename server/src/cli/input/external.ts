@@ -69,7 +69,7 @@ async function run(
   { cwd, err, fail }: Terminal,
   question: ClusterQuestion,
 ) {
-  const { name, kustomize, helm, context = '', values = [], set = [] } = target
+  const { name, kustomize, helm, context = '', values = [], set = [], apiVersions: apis = [] } = target
   const { kubernetesVersion, namespace = 'default' } = toReleaseOptions(options)
   if (kustomize !== undefined) {
     const outputOf = { name: name ?? kustomize, assumptions: [] }
@@ -77,7 +77,7 @@ async function run(
   }
   if (helm !== undefined) {
     const { chart } = loadChartOrThrow(helm, reader)
-    const release = { name: target.release ?? chart.name, namespace, kubernetesVersion, values, set }
+    const release = { name: target.release ?? chart.name, namespace, kubernetesVersion, values, set, apis }
     const outputOf = {
       name: name ?? helm,
       namespace,

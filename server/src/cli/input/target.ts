@@ -95,6 +95,7 @@ export function targetsFromOptions(optionValues: TargetValues, cwd: string): Nam
     helm,
     values,
     set,
+    apiVersions,
     release,
     context,
     namespace,
@@ -108,7 +109,7 @@ export function targetsFromOptions(optionValues: TargetValues, cwd: string): Nam
     throw new CommandError('--external needs --kustomize DIR or --helm CHART.')
   return [
     ...kustomize.map(kustomize => ({ name, kustomize })),
-    ...(helm === undefined ? [] : [{ name, helm, values, set, release, namespace }]),
+    ...(helm === undefined ? [] : [{ name, helm, values, set, apiVersions, release, namespace }]),
     ...(context === undefined ? [] : [{ name, context }]),
   ].map(definition => rebaseTargetPaths('.', { ...definition, outside }, cwd))
 }

@@ -32,6 +32,7 @@ export const runHelm = (chart: string, release: HelmArguments, cwd: string): Pro
     `--kube-version=${release.kubernetesVersion}`,
     ...release.values.map(file => `--values=${realPath(file, cwd)}`),
     ...release.set.map(pair => `--set=${pair}`),
+    ...(release.apis ?? []).map(api => `--api-versions=${api}`),
     // The name can come from Chart.yaml, and must not become an option.
     '--',
     release.name,

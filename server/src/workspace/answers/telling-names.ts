@@ -12,6 +12,12 @@ const ADD_ON_NAMESPACE =
 /** Most policies admit the namespaces of a cluster's add-ons, and no application is installed there. */
 export const isAddOnNamespace = (name: string): boolean => ADD_ON_NAMESPACE.test(name)
 
+const ADD_ON_PURPOSES = [/ingress|traefik/, /monitoring|observability|prometheus|logging/]
+
+/** Whether a chart is an add-on that belongs into a namespace, as "prometheus" does into "monitoring". */
+export const isAddOnOf = (chartName: string, namespace: string): boolean =>
+  ADD_ON_PURPOSES.some(words => words.test(chartName) && words.test(namespace))
+
 /** "prod-mail" and "env/mail.yaml" have the name "mail", and "gmail" does not. */
 export const hasNameAsWords = (text: string, name: string): boolean =>
   `-${text}-`.replaceAll(/[/._]/g, '-').includes(`-${name.replaceAll(/[._]/g, '-')}-`)

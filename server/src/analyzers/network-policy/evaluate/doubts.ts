@@ -80,7 +80,7 @@ const SERVICE_ONLY_RANGES = ['10.96.0.0/12', '10.43.0.0/16', '10.233.0.0/18', '3
 const DOCKER_BRIDGE = '172.17.0.0/16'
 
 /** The longest prefix of a pod network. A narrower block is for machines. */
-const POD_NETWORK_PREFIX = 20
+export const POD_NETWORK_PREFIX = 20
 
 const countPrivate = ({ cidr, except }: ParsedBlock): bigint =>
   countAddresses(rangesOfCidr(cidr, except)) - countAddresses(rangesOfCidr(cidr, [...except, ...PRIVATE_RANGES]))

@@ -10,6 +10,7 @@ import { formatEnd } from '../../../request/line/connection.ts'
 import { withDoubts } from '../evaluate/doubts.ts'
 import { type DoubtedConnection, doubtAssumptions } from './opposite-assumptions.ts'
 import type { EvaluatedConnection } from './outcome.ts'
+import { doubtPodAddresses } from './pod-addresses.ts'
 import type { AdjustEnd } from './resolve-ends.ts'
 import { listSelectedConnections, readSelector } from './selected-ends.ts'
 import type { ReadConnection } from './service-port.ts'
@@ -40,8 +41,10 @@ export function* compareWorkloads(
   const readings = yield* flatMapTask(listSelectedConnections(placed, cluster), ({ connection, notes }) => {
     const doubted = doubtAssumptions(evaluate(connection), () => evaluate(connection, withDoubts))
     const { evaluated, doubts } = doubted
-    const allNotes = [...doubted.notes, ...notes, ...describeLookedUpName(connection, evaluated)]
-    return [{ connection, evaluated, notes: allNotes, doubts: [...doubts, ...listPortDoubts(connection, evaluated)] }]
+    const ofAddresses = doubtPodAddresses(evaluated)
+    const allNotes = [...doubted.notes, ...ofAddresses.notes, ...notes, ...describeLookedUpName(connection, evaluated)]
+    const allDoubts = [...doubts, ...ofAddresses.doubts, ...listPortDoubts(connection, evaluated)]
+    return [{ connection, evaluated, notes: allNotes, doubts: allDoubts }]
   })
   const shown = readings.find(reading => readAllowed(reading) !== true) ?? (readings[0] as ComparedReadings)
   const selectorSides = (['from', 'to'] as const).filter(side => readSelector(placed[side]))

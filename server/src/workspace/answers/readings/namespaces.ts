@@ -1,15 +1,21 @@
 /** Tries the charts of a connection in other namespaces, if neither the request nor the files say where they are. */
 
 import type { Participant } from '../../../analyzers/contract/reads.ts'
+import { canSelectLabels, listNamespacesOfPeer, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { titleOfTarget } from '../../../api/answer-notes.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import { type ChartTarget, isChart, toReleaseOptions } from '../../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../../snapshot/declared-participants.ts'
 import { selectTargets } from '../../target-selection/clusters.ts'
-import { listPolicyKinds } from '../../target-selection/contents.ts'
+import { findDeployedNamespace, listPolicyKinds } from '../../target-selection/contents.ts'
 import { addTarget, type JoinedTargets } from '../../target-selection/joined-targets.ts'
 import { findMatches, findMatchesInAnyNamespace } from '../../target-selection/participants.ts'
-import { listPeerNamespaces, listWrittenNamespaces } from '../../target-selection/policies.ts'
+import {
+  describeEnd,
+  listNetworkPolicies,
+  listPeerNamespaces,
+  listWrittenNamespaces,
+} from '../../target-selection/policies.ts'
 import { hasInWrittenNamespace, type Query } from '../../target-selection/query.ts'
 import { inOtherNamespace } from '../../target-selection/releases.ts'
 import { mentionsNetworkPolicy } from '../../target-selection/rendered-charts.ts'
@@ -17,7 +23,7 @@ import { isEnabled, type Target } from '../../targets/target.ts'
 import { isAccessQuery, type QueryContext, toSelectionQuery } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
-import { hasNameAsWords, isAddOnNamespace } from '../telling-names.ts'
+import { hasNameAsWords, isAddOnNamespace, isAddOnOf } from '../telling-names.ts'
 import type { Guess, Reading } from './reading.ts'
 import { extendRowName } from './reading.ts'
 
@@ -69,16 +75,20 @@ function* listPlacementsByPolicies<T>(
   const { snapshot, query } = context
   const { targets } = row.cluster
   const isAllowed = isAccessQuery(query) && query.isAllowed(row.value)
-  const written = isAllowed
-    ? yield* listEmptyNamespaces(context)
-    : listWrittenNamespaces([...targets, ...(yield* snapshot.targets()).built.filter(isEnabled)])
+  const sources = [...targets, ...(yield* snapshot.targets()).built.filter(isEnabled)]
+  const written = isAllowed ? yield* listEmptyNamespaces(context) : listWrittenNamespaces(sources)
   const admitted = isAllowed ? [] : listPeerNamespaces(targets)
   const candidates = [...new Set([...written, ...admitted])]
   const isNamedAfter = ({ end, release }: MovableEnd, namespace: string) =>
     [end.name, release.chart.name].some(name => name !== undefined && hasNameAsWords(namespace, name))
   const listPlaces = (end: MovableEnd) => {
     const namesakes = candidates.filter(namespace => isNamedAfter(end, namespace))
-    return namesakes.length > 0 ? namesakes : candidates.filter(namespace => !isAddOnNamespace(namespace))
+    if (namesakes.length > 0) return namesakes
+    const expected = isAllowed ? [] : listExpectedNamespaces(end, sources)
+    return candidates.filter(
+      namespace =>
+        !isAddOnNamespace(namespace) || isAddOnOf(end.release.chart.name, namespace) || expected.includes(namespace),
+    )
   }
   // A rule admits another namespace for one end, and not for both.
   const listSharedPlaces = (end: MovableEnd) =>
@@ -105,6 +115,19 @@ function* listPlacementsByPolicies<T>(
       ),
   )
   return [...together, ...apart]
+}
+
+/** Lists the namespaces in which a policy asks for the labels of an end, as those of its own pods or of a peer. */
+function listExpectedNamespaces({ end, release }: MovableEnd, targets: readonly Target[]): string[] {
+  const { labels: labelSets } = describeEnd(end, [release])
+  return targets.flatMap(target =>
+    listNetworkPolicies(target).flatMap(policy =>
+      labelSets.flatMap(labels => [
+        ...listNamespacesOfPeer(policy, labels),
+        ...(requiresLabel(policy) && canSelectLabels(policy, labels) ? [findDeployedNamespace(policy, target)] : []),
+      ]),
+    ),
+  )
 }
 
 /** Lists the namespaces for which a chart has a policy, and no file a workload. That policy must be for other pods. */

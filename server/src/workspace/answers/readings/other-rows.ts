@@ -10,16 +10,25 @@ import { isAccessQuery, isFinalValue, type QueryContext, type ReadingRow } from 
 import { evaluateRows } from '../evaluate-rows.ts'
 import { hasVerdict, isDefinite, keepRowsWithFile, type Row } from '../rows.ts'
 import { guessAbsentTargets } from './absent-targets.ts'
+import { guessAddOnApis } from './add-on-apis.ts'
 import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets } from './omitted-targets.ts'
 import { guessOtherCharts } from './other-charts.ts'
 import { findReadingRemedy, type Guess, type TriedReading, tryReadings } from './reading.ts'
 import { guessValuesFiles } from './values-files.ts'
+import { guessValuesPairs } from './values-pairs.ts'
 
 type ListGuesses = <T>(context: QueryContext<T>, rows: readonly Row<T>[]) => Task<Guess[]>
 
 /** The first list that changes the verdict ends the search. Then the answer is a table, and a longer one would not help. */
-const GUESS_LISTS: readonly ListGuesses[] = [guessOmittedTargets, guessValuesFiles, guessPlacements, guessNeighbors]
+const GUESS_LISTS: readonly ListGuesses[] = [
+  guessOmittedTargets,
+  guessValuesFiles,
+  guessValuesPairs,
+  guessAddOnApis,
+  guessPlacements,
+  guessNeighbors,
+]
 
 /** Returns the context with a cluster for each reading that changes the verdict. */
 export function* withOtherRows<T>(context: QueryContext<T>): Task<QueryContext<T>> {

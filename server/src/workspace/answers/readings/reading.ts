@@ -77,6 +77,14 @@ const EFFECTS = {
     countsUnknown: true,
     remedy: LIST_VALUES,
   },
+  'add-on API': {
+    afterTick: 'last row',
+    afterCross: 'last row',
+    remedy: createRemedy(
+      'configure-targets',
+      `list the chart with its "apiVersions" under "targets" in ${CONFIG_FILE}`,
+    ),
+  },
   namespace: {
     afterTick: 'first row',
     afterCross: 'first row',

@@ -23,20 +23,30 @@ import type { QueryContext } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
 import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
-import { extendRowName, type Guess } from './reading.ts'
+import { extendRowName, type Guess, type Reading } from './reading.ts'
 
 /** A release with one of its values files. */
-interface Variant {
+export interface Variant {
   /** The target that it replaces. */
   release: Target
   chart: Chart
   file: SourceFile
-  deploy(): Task<ChartTarget>
+  /** Renders the release with `file`, and then with `furtherFiles`. */
+  deploy(furtherFiles?: readonly SourceFile[]): Task<ChartTarget>
 }
 
 /** Files whose paths only differ in the chart, such as the values-prod.yaml of each, are for one environment. So they are tried together. */
 export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Guess[]> {
-  const { snapshot, query } = context
+  const { snapshot } = context
+  const byEnvironment = groupBy(yield* listVariantsOfRows(context, rows), each => identifyEnvironment(each, snapshot))
+  return Array.from(byEnvironment, ([environment, alike]) => {
+    const [name = environment, ...otherNames] = new Set(alike.map(variant => nameValuesFile(variant, snapshot)))
+    return () => readWithVariants(context, rows, alike, otherNames.length > 0 ? environment : name)
+  })
+}
+
+/** Lists the releases of these rows, once for each values file that can be tried. */
+export function* listVariantsOfRows<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Variant[]> {
   const targets = [...new Set(rows.flatMap(({ cluster }) => cluster.targets))]
   const variants = [
     ...(yield* concatTask(targets.filter(isChart), release => listValuesVariantsOf(context, release))),
@@ -45,44 +55,46 @@ export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Ro
       target => listVariantsOfCommands(context, target),
     )),
   ]
+  return variants.filter(({ file }) => !hasSyntaxError(file))
+}
+
+/** Returns each row that has one of the releases, with their variants instead. `name` names their values files. */
+export function* readWithVariants<T>(
+  { snapshot, query }: QueryContext<T>,
+  rows: readonly Row<T>[],
+  variants: readonly Variant[],
+  name: string,
+): Task<Reading[]> {
   const countEnds = (target: Target) => listEndsIn(target, query.participants).length
+  const replacements = new Map<Target, ChartTarget[]>()
+  for (const { release, deploy } of variants) {
+    const variant = yield* deploy()
+    // Values that remove or rename an end are about another question.
+    if (countEnds(variant) < countEnds(keepChart(release, variant.chart, true))) continue
+    replacements.set(release, [
+      ...(replacements.get(release) ?? []).filter(({ chart }) => chart !== variant.chart),
+      variant,
+    ])
+  }
   // The smallest row has the shortest name.
-  const sortedRows = rows.toSorted((a, b) => a.cluster.targets.length - b.cluster.targets.length)
-  const validVariants = variants.filter(({ file }) => !hasSyntaxError(file))
-  return Array.from(
-    groupBy(validVariants, variant => identifyEnvironment(variant, snapshot)),
-    ([environment, alike]) =>
-      function* () {
-        const [name = environment, ...otherNames] = new Set(alike.map(variant => nameValuesFile(variant, snapshot)))
-        const replacements = new Map<Target, ChartTarget[]>()
-        for (const { release, deploy } of alike) {
-          const variant = yield* deploy()
-          // Values that remove or rename an end are about another question.
-          if (countEnds(variant) < countEnds(keepChart(release, variant.chart, true))) continue
-          replacements.set(release, [
-            ...(replacements.get(release) ?? []).filter(({ chart }) => chart !== variant.chart),
-            variant,
-          ])
-        }
-        return sortedRows
-          .filter(({ cluster }) => cluster.targets.some(target => replacements.has(target)))
-          .map(({ name: rowName, cluster }) => ({
-            type: 'values file',
-            title: extendRowName(rowName, otherNames.length > 0 ? environment : name),
-            original: {
-              cluster,
-              name: cluster.targets.some(({ installation }) => installation)
-                ? rowName
-                : extendRowName(rowName, 'the default values'),
-            },
-            cluster: joinTargets(
-              snapshot,
-              cluster.targets.flatMap(target => replaceReleases(target, replacements.get(target) ?? [])),
-              cluster.parts,
-            ),
-          }))
+  return rows
+    .toSorted((a, b) => a.cluster.targets.length - b.cluster.targets.length)
+    .filter(({ cluster }) => cluster.targets.some(target => replacements.has(target)))
+    .map(({ name: rowName, cluster }) => ({
+      type: 'values file',
+      title: extendRowName(rowName, name),
+      original: {
+        cluster,
+        name: cluster.targets.some(({ installation }) => installation)
+          ? rowName
+          : extendRowName(rowName, 'the default values'),
       },
-  )
+      cluster: joinTargets(
+        snapshot,
+        cluster.targets.flatMap(target => replaceReleases(target, replacements.get(target) ?? [])),
+        cluster.parts,
+      ),
+    }))
 }
 
 /** An installation can have several releases. This keeps only the objects of one chart, or only the others. */
@@ -110,16 +122,22 @@ function* listVariantsOfCommands<T>({ snapshot, options }: QueryContext<T>, targ
       release: target,
       chart,
       file,
-      deploy: () => withValuesFiles(published, [...paths, file.path], snapshot.project()).deploy(releaseOptions),
+      deploy: (furtherFiles = []) =>
+        withValuesFiles(published, [...paths, ...listPaths(file, furtherFiles)], snapshot.project()).deploy(
+          releaseOptions,
+        ),
     }))
   })
 }
+
+const listPaths = (file: SourceFile, furtherFiles: readonly SourceFile[]): string[] =>
+  [file, ...furtherFiles].map(({ path }) => path)
 
 /** envs/prod/web.yaml and envs/prod/db.yaml are both "envs/prod/*.yaml". */
 const identifyEnvironment = (variant: Variant, snapshot: Snapshot): string =>
   nameValuesFile(variant, snapshot).replace(variant.chart.name, '*')
 
-function nameValuesFile({ chart, file }: Variant, { nameOf }: Snapshot): string {
+export function nameValuesFile({ chart, file }: Variant, { nameOf }: Snapshot): string {
   const prefix = toFolderPrefix(chart.folder)
   return prefix !== '' && file.path.startsWith(prefix) ? file.path.slice(prefix.length) : nameOf(file.path)
 }
@@ -141,8 +159,8 @@ export function* listValuesVariantsOf<T>({ snapshot, options }: QueryContext<T>,
     release: target,
     chart: chart.chart,
     file,
-    deploy: () =>
-      withValuesFiles(chart, [file.path], snapshot.project()).deploy({
+    deploy: (furtherFiles = []) =>
+      withValuesFiles(chart, listPaths(file, furtherFiles), snapshot.project()).deploy({
         ...toReleaseOptions(options),
         release,
         namespace,
