@@ -193,3 +193,17 @@ test('answers follow the saved files of Terraform', async () => {
   write('repo/terraform.tfvars', 'user = "carol"\n')
   assert.deepEqual(await listUsers(), ['carol'])
 })
+
+test('a file without an extension installs a chart while it has a shebang', async () => {
+  const command = 'helm install shop ./shop -n shop --set user=grace\n'
+  const { top, listUsers, write } = await startWith({ ...chart('repo/shop', 'ada'), 'repo/deploy': command })
+  assert.deepEqual(await listUsers(), ['ada'])
+  write('repo/deploy', `#!/usr/bin/env bash\n${command}`)
+  assert.deepEqual(await listUsers(), ['grace'])
+  const fresh = await startEditor(top, ['repo'])
+  assert.ok((await fresh.listUsers()).some(({ name }) => name === 'grace'))
+  write('repo/deploy', `#!/bin/sh\n${command.replace('grace', 'linus')}`)
+  assert.deepEqual(await listUsers(), ['linus'])
+  write('repo/deploy', command)
+  assert.deepEqual(await listUsers(), ['ada'])
+})

@@ -41,6 +41,7 @@ test('installer files have their text, unless they are ignored or outside', asyn
     '.gitlab-ci.yml': `a: { script: [${INSTALL}] }`,
     'deploy.sh': INSTALL,
     'build.sh': 'make\n',
+    'bin/deploy': `#!/bin/sh\n${INSTALL}`,
     'values.tpl': 'a: 1\n',
     Makefile: INSTALL,
     Jenkinsfile: INSTALL,
@@ -50,11 +51,13 @@ test('installer files have their text, unless they are ignored or outside', asyn
     'prod.gotmpl': 'a: 1\n',
     'prod.yaml.gotmpl': 'a: 1\n',
   }
-  const files = { ...kept, 'old/deploy.sh': INSTALL, '../outside.sh': INSTALL }
+  const skipped = { INSTALL, 'bin/unrelated': '#!/usr/bin/env python3\nprint(1)\n', '../outside': kept['bin/deploy'] }
+  const files = { ...kept, ...skipped, 'old/deploy.sh': INSTALL, '../outside.sh': INSTALL }
   const { path, folder, store, readTexts } = await openStore(
     Object.fromEntries(Object.entries(files).map(([name, text]) => [`repo/${name}`, text])),
   )
   symlinkSync('../outside.sh', join(path, 'link.sh'))
+  symlinkSync('../outside', join(path, 'link'))
   assert.deepEqual(await readTexts(), kept)
   assert.equal(store.isChecked(`${folder}/deploy.sh`), false)
 })

@@ -1,5 +1,5 @@
 import { type ExtensionContext, workspace } from 'vscode'
-import { isInstallerFileName } from '../../../server/src/base/file-names.ts'
+import { isInstallerFileName, toTypedPath } from '../../../server/src/base/file-names.ts'
 import { isGoDocument } from '../base/languages.ts'
 import type { Server } from './server.ts'
 
@@ -14,7 +14,10 @@ export function reportSavedFiles(context: ExtensionContext, server: Server): voi
   context.subscriptions.push(
     workspace.onDidSaveTextDocument(document => {
       const changes = [{ uri: String(document.uri), type: CHANGED }]
-      if (isGoDocument(document) || isInstallerFileName(document.uri.path))
+      if (
+        isGoDocument(document) ||
+        isInstallerFileName(toTypedPath({ path: document.uri.path, text: () => document.getText() }))
+      )
         server.tell('workspace/didChangeWatchedFiles', { changes })
     }),
   )

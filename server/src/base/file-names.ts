@@ -75,9 +75,16 @@ const PROGRAM = /\.(?:groovy|py|[Jj]enkinsfile)$|(?:^|[/\\])Jenkinsfile(?:[._-](
 /** A Jenkinsfile, Groovy or Python. Python keeps the packages of a virtual environment in site-packages. */
 export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
 
+/** Whether a program starts processes, and has a string such as "bin/deploy". */
+const mayRunScriptWithoutExtension = (text: string): boolean =>
+  /subprocess|\bsystem\(|\b(?:sh|run)[ (]+["']/.test(text) &&
+  /["'](?:(?:ba)?sh |\w+=\S{0,99} ){0,9}[\w.${}-]{1,99}\/[\w/-]{1,99}["' ]/.test(text)
+
 /** Whether a program has nothing to do with an installation. A post-renderer reads standard input, and a caller names a script or make. A repository can have thousands of other files. */
 export const isUnrelatedProgram = (path: string, text: string): boolean =>
-  isProgramFileName(path) && !/helm|terraform|terragrunt|tofu|TF_VAR_|stdin|fileinput|\.sh\b|["'`]make\b/i.test(text)
+  isProgramFileName(toTypedPathOfText(path, text)) &&
+  !/helm|terraform|terragrunt|tofu|TF_VAR_|stdin|fileinput|\.sh\b|["'`]make\b/i.test(text) &&
+  !mayRunScriptWithoutExtension(text)
 
 /** Terragrunt can include any such file. Hidden ones are locks and the settings of linters. */
 export const isTerragruntFile = (path: string): boolean =>
@@ -86,6 +93,43 @@ export const isTerragruntFile = (path: string): boolean =>
 /** A shell script, a Makefile, a Tiltfile, a justfile, a program or a file of Terragrunt. It has no YAML documents. */
 export const isScriptFileName = (path: string): boolean =>
   SCRIPT.test(path) || isProgramFileName(path) || isTerragruntFile(path)
+
+/** Whether only its first line can tell that a file is a script, because its name has no extension and no known meaning. */
+export const mayHaveShebang = (path: string): boolean =>
+  /(?:^|[/\\])\.?[^./\\]+$/.test(path) && !isScriptFileName(path) && !isManifestFileName(path)
+
+/** Linux reads this many bytes to find a script's interpreter (BINPRM_BUF_SIZE). */
+export const SHEBANG_BYTES = 256
+
+/** Finds the extension that the first line stands for. A manifest can also have a shebang, which runs kubectl. */
+function findShebangExtension(start: string): '.sh' | '.py' | undefined {
+  const command = /^#!(?:[ \t]*\/|\w).*/.exec(start.slice(0, SHEBANG_BYTES))?.[0].slice(2)
+  if (command === undefined) return undefined
+  const words = command.trim().split(/\s+/).map(fileNameOfPath)
+  const interpreter = words.find(word => !/^(?:env|busybox|with-contenv|-.*|\w+=.*)$/.test(word)) ?? ''
+  if (interpreter === 'kubectl') return undefined
+  return /^(?:ba|z|da|k)?sh$/.test(interpreter) ? '.sh' : '.py'
+}
+
+export interface FileWithText {
+  path: string
+  text(): string
+  /** A file that is read lazily has this, so that a large binary is not loaded for its first line. */
+  readStart?(): string
+}
+
+/**
+ * Returns the path by which the functions of this module can tell a file's type. For a script without an extension, it ends in
+ * ".sh" if the shebang names a shell, and in ".py" for any other program. All other paths are unchanged.
+ */
+export const toTypedPath = (file: FileWithText): string =>
+  mayHaveShebang(file.path) ? file.path + (findShebangExtension(file.readStart?.() ?? file.text()) ?? '') : file.path
+
+export const toTypedPathOfText = (path: string, text: string): string => toTypedPath({ path, text: () => text })
+
+/** Whether a file is a script without an extension. `readStart` is only called if the name allows that. */
+export const isShebangScript = (path: string, readStart: () => string): boolean =>
+  toTypedPath({ path, text: readStart }) !== path
 
 /** helmfile and Terraform render files with these extensions. */
 const isInstallerTemplate = (path: string): boolean => /\.(?:gotmpl|tftpl|tmpl)$/.test(path)

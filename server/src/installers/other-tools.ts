@@ -1,6 +1,6 @@
 /** Tools such as Skaffold, Tilt and Jenkins are not evaluated. If one of them sets values for a local chart, these are unknown. */
 
-import { folderOfPath } from '../base/file-names.ts'
+import { folderOfPath, toTypedPath } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { ChartFile } from '../helm/model/types.ts'
@@ -39,13 +39,14 @@ export const readOtherTools: InstallerReader = files =>
   })
 
 /** A file can be of two tools, as a Drone pipeline with a plugin and a helm command is. */
-const readToolFile = memoizeByObject((file: ChartFile): ToolFile[] =>
-  TOOLS.filter(({ fileName, words }) => fileName.test(file.path) && words.test(file.text())).map(tool => ({
+const readToolFile = memoizeByObject((file: ChartFile): ToolFile[] => {
+  const path = toTypedPath(file)
+  return TOOLS.filter(({ fileName, words }) => fileName.test(path) && words.test(file.text())).map(tool => ({
     file,
     tool,
     releases: tool.listReleases(file.text()),
-  })),
-)
+  }))
+})
 
 function toInstallation(file: ChartFile, localReleases: readonly LocalRelease[]): Installation | undefined {
   const [first] = localReleases

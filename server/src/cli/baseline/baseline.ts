@@ -141,6 +141,7 @@ function folderTree(baselineFolder: string, input: string, failure: Failure): Ea
     listLeftOutFiles: () => [],
     entries: path => DISK.entries(toDiskPath(path)),
     read: (path, limit) => DISK.read(toDiskPath(path), limit),
+    readStart: (path, length) => DISK.readStart(toDiskPath(path), length),
   }
 }
 

@@ -3,6 +3,7 @@
  */
 
 import { lstatSync, realpathSync } from 'node:fs'
+import { mayHaveShebang } from '../../base/file-names.ts'
 import type { WorkTree } from './work-tree.ts'
 
 /** What can have changed: nothing, only the contents of regular files, or also which paths exist. */
@@ -29,6 +30,8 @@ export function findChangeExtent(
   if (files.length !== index.size || !files.every(({ path }) => index.has(path))) return 'paths'
   const changedFiles = files.filter(({ path }) => !isUnchanged(path))
   if (!changedFiles.every(({ path, type }) => type === 'file' && isRegularFile(path))) return 'paths'
+  // An edit can remove a shebang, so that only the revision has the script among its files.
+  if (changedFiles.some(({ path }) => mayHaveShebang(path))) return 'paths'
   if (workTree.hasUntrackedFiles()) return 'paths'
   return changedFiles.length === 0 ? 'nothing' : 'contents'
 }

@@ -13,8 +13,8 @@ import type { InputFile } from './find-files.ts'
 import { type FileGroup, findMissingFiles } from './group.ts'
 
 /** A template that the user names can be a manifest, so it is checked. A script never is. */
-export const isInstallerInput = ({ uri, depth }: InputFile): boolean =>
-  depth ? isInstallerFileName(uri) : isScriptFileName(uri) || isTerraformFile(uri)
+export const isInstallerInput = ({ uri, depth, hasShebang = false }: InputFile): boolean =>
+  hasShebang || (depth ? isInstallerFileName(uri) : isScriptFileName(uri) || isTerraformFile(uri))
 
 /** Most scripts install nothing, so a file that is too large or cannot be read is skipped silently. */
 export function readInstallerFiles(files: readonly InputFile[], { tree }: Pick<Terminal, 'tree'>): SourceFile[] {

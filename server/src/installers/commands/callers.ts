@@ -1,8 +1,26 @@
 /** Finds what other scripts and jobs pass to a script. It is not evaluated, but a diff must see when it changes. */
 
-import { fileNameOfPath } from '../../base/file-names.ts'
+import { fileNameOfPath, mayHaveShebang } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
+
+/** The end of a folder, or the place of a command with any variables and flags before it. */
+const BEFORE_CALL =
+  /[/\\]$|(?:^[\s@-]*|[;&|(] *|\b(?:run|script): +|\b(?:(?:ba|z|da|k)?sh|exec|then|do) +)(?:(?:\w+=\S*|-\w+) +)*["']?$/
+
+/** Only the end of a long line is searched, so that many mentions in it take linear time. */
+const CALL_PREFIX_LENGTH = 200
+
+/** Whether a script's name between two texts stands for it. A name such as "deploy" is also that of jobs, stages and folders. */
+export function isScriptMention(script: ChartFile, before: string, after: string): boolean {
+  if (!mayHaveShebang(script.path)) return true
+  return !/^[\w./:-]/.test(after) && BEFORE_CALL.test(before.slice(-CALL_PREFIX_LENGTH).replace(/^.*\n/s, ''))
+}
+
+export function mentionsScript(text: string, script: ChartFile): boolean {
+  const parts = text.split(fileNameOfPath(script.path))
+  return parts.slice(1).some((after, at) => isScriptMention(script, parts[at] ?? '', after))
+}
 
 /** The names in $A, ${A}, $(A), $env:A, %A%, ${{ matrix.a }} and $[[ inputs.a ]]. */
 const listReadNames = (text: string): string[] =>
@@ -22,7 +40,7 @@ const listFlowEntries = (text: string): string[] =>
  */
 export function describeCall(parts: readonly ChartFile[], script: ChartFile): string {
   const statements = parts.flatMap(part => splitStatements(part.text())).filter(text => !/^\s*#/.test(text))
-  const relevant = new Set(statements.filter(text => text.includes(fileNameOfPath(script.path))))
+  const relevant = new Set(statements.filter(text => mentionsScript(text, script)))
   if (relevant.size === 0) return ''
   const assignments = groupBy(
     [...statements, ...statements.flatMap(listFlowEntries)],

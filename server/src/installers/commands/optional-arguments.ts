@@ -4,6 +4,7 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { InstallerFiles } from '../installation.ts'
+import { isScriptMention } from './callers.ts'
 import { parseArguments } from './flags.ts'
 import type { HelmCall, Run } from './programs.ts'
 import { splitWords, type UnknownValue } from './symbols.ts'
@@ -58,7 +59,8 @@ const includesUnreadFile = (file: ChartFile, inputs: ReadonlySet<ChartFile>): bo
 
 function isPassed({ key }: UnknownValue, file: ChartFile, { paths, inputs }: Run): boolean {
   const find = findMentions(paths.files)
-  if (key === '$@') return find(fileNameOfPath(file.path)).some(each => each.file !== file && mayPassArguments(each))
+  const isCall = (each: Mention) => each.file !== file && isScriptMention(file, each.before, each.after)
+  if (key === '$@') return find(fileNameOfPath(file.path)).some(each => isCall(each) && mayPassArguments(each))
   return includesUnreadFile(file, inputs) || find(key.slice(1)).some(each => mayPassVariable(each, [file, ...inputs]))
 }
 

@@ -1,12 +1,12 @@
 /** Reads helm install and helm upgrade in shell scripts, Makefiles, GitHub workflows and GitLab jobs. */
 
-import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
+import { fileNameOfPath, folderOfPath, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Installation, InstallerFiles, InstallerReader } from '../installation.ts'
 import { readJobs } from './alternatives.ts'
-import { describeCall } from './callers.ts'
+import { describeCall, mentionsScript } from './callers.ts'
 import { listGitHubJobs } from './github.ts'
 import { listGitLabJobs } from './gitlab.ts'
 import { listPipelineFiles } from './gitlab-includes.ts'
@@ -85,9 +85,8 @@ interface Program {
 }
 
 function addCalls(installations: Installation[], script: ChartFile, programs: readonly Program[]): Installation[] {
-  const name = fileNameOfPath(script.path)
   const callers = programs.filter(
-    ({ parts }) => !parts.includes(script) && parts.some(part => part.text().includes(name)),
+    ({ parts }) => !parts.includes(script) && parts.some(part => mentionsScript(part.text(), script)),
   )
   const calls = callers.map(({ file, parts }) => ({
     title: `what ${fileNameOfPath(file.path)} passes`,
@@ -103,7 +102,8 @@ function addCalls(installations: Installation[], script: ChartFile, programs: re
 
 const listPrograms = memoizeByObject((files: InstallerFiles) =>
   files.files.flatMap((file): Program[] => {
-    const format = FORMATS.find(({ pattern }) => pattern.test(file.path))
+    const path = toTypedPath(file)
+    const format = FORMATS.find(({ pattern }) => pattern.test(path))
     return format && !file.unreadReason ? [{ file, format, parts: format.listParts?.(file, files) ?? [file] }] : []
   }),
 )

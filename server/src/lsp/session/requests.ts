@@ -7,7 +7,7 @@ import {
   type RequestType,
   ResponseError,
 } from 'vscode-languageserver'
-import { isGoFile, isScriptFileName } from '../../base/file-names.ts'
+import { isGoFile, isScriptFileName, mayHaveShebang } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { isObject, readUriParam } from '../connection/params.ts'
 import { runCancellable } from '../connection/turn.ts'
@@ -206,7 +206,8 @@ async function prepareOpenText(
 function findDocument({ documents }: Session, uri: string): OpenDocument | undefined {
   const emptyDocument = { uri, version: 0, revision: 0, stream: () => ({ documents: [] }) }
   if (isGoFile(uri) || isScriptFileName(uri)) return emptyDocument
-  return documents.get(uri) ?? (isConfigurationUri(uri) ? emptyDocument : undefined)
+  const mayBeScript = uri.startsWith('file:') && mayHaveShebang(uri)
+  return documents.get(uri) ?? (mayBeScript || isConfigurationUri(uri) ? emptyDocument : undefined)
 }
 
 /** Returns whether the targets are built for the current files. */

@@ -53,6 +53,17 @@ export function readRegularFile(path: string, limit: number): Buffer {
   }
 }
 
+/** Reads the first bytes of a file that is known to be regular. It skips the checks of its type, which take longer than the read. */
+export function readFileStart(path: string, length: number): Buffer {
+  const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
+  try {
+    const start = Buffer.allocUnsafe(length)
+    return start.subarray(0, readSync(descriptor, start, 0, length, 0))
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
 /** Reads a stream to its end, with a limit. `countBytes` gets the size of each part, and can throw to stop. */
 export async function readStream(
   stream: AsyncIterable<Buffer | string>,

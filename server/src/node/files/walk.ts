@@ -1,7 +1,13 @@
 import { dirname, sep } from 'node:path'
-import { GO_VENDOR_FOLDER, GO_VENDOR_INDEX, isSkippedFolder, PACKAGES_FOLDER } from '../../base/file-names.ts'
+import {
+  GO_VENDOR_FOLDER,
+  GO_VENDOR_INDEX,
+  isShebangScript,
+  isSkippedFolder,
+  PACKAGES_FOLDER,
+} from '../../base/file-names.ts'
 import { type CheckPath, isPathWithin, realPathOf } from './boundary.ts'
-import type { FileTree, FileType, FolderEntry } from './tree.ts'
+import { type FileTree, type FileType, type FolderEntry, readShebangText } from './tree.ts'
 
 /** An entry of a folder. With a `problem` it is not read. */
 export interface FoundFile {
@@ -95,6 +101,10 @@ export function listFilesWithLinks(tree: FileTree, top: string, checkPath: Check
     })
   return listRecursively({ path: top, isFolder: true })
 }
+
+/** Whether a file is a script without an extension. Only its first bytes are read. */
+export const isFoundScript = ({ path, isFile, problem }: FoundFile, tree: FileTree): boolean =>
+  isFile && problem === undefined && isShebangScript(path, () => readShebangText(tree, path))
 
 /** `join` without normalizing, which takes longer than listing a folder. */
 export const joinChildPath = (folder: string, name: string): string =>
