@@ -42,6 +42,7 @@ test('installer files have their text, unless they are ignored or outside', asyn
     'deploy.sh': INSTALL,
     'build.sh': 'make\n',
     'bin/deploy': `#!/bin/sh\n${INSTALL}`,
+    'package.json': JSON.stringify({ scripts: { deploy: INSTALL } }),
     'values.tpl': 'a: 1\n',
     Makefile: INSTALL,
     Jenkinsfile: INSTALL,

@@ -151,9 +151,14 @@ export const isInstallerFileName = (path: string): boolean =>
 export const INSTALLER_FILES_GLOB =
   '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
 
+/** The "scripts" of a package.json are shell commands. */
+export const isPackageFile = (path: string): boolean => /(?:^|[/\\])package\.json$/.test(path)
+
 /** Whether installers can need a file's text. A template with values often has the extension of a manifest. */
 export const mayMatterToInstallers = (path: string): boolean =>
-  isInstallerFileName(path) || /\.(?:gotmpl|tmpl|tpl|template|(?:tf|tofu|tfvars)\.json)$/.test(path)
+  isInstallerFileName(path) ||
+  isPackageFile(path) ||
+  /\.(?:gotmpl|tmpl|tpl|template|(?:tf|tofu|tfvars)\.json)$/.test(path)
 
 /** Argo CD builds these files, and Whichrule does not. */
 export const isJsonnetFile = (path: string): boolean => /\.(?:jsonnet|libsonnet)$/.test(path)
