@@ -278,3 +278,17 @@ const changes = [
 
 for (const { name, script, answer } of changes)
   test(`diff sees what has changed: ${name}`, () => assert.match(run(`${TRUST_INDEX}\n${script}\n${DIFF}`, ''), answer))
+
+test.each([
+  ['FROM alpine', /^No change in/m],
+  ['#!/bin/sh', NOT_FETCHED],
+])(
+  'a partial clone only needs the earlier version of a file without an extension if it is a script: %s',
+  (line, answer) => {
+    const script = `echo '${line}' > build; git add build; git commit -qm second
+    git config remote.origin.promisor true; git config remote.origin.url "$PWD/missing"
+    rm -f ".git/objects/$(git rev-parse HEAD:build | sed 's,..,&/,')"
+    echo >> build; "$NODE" "$CLI" diff`
+    assert.match(run(script, ''), answer)
+  },
+)

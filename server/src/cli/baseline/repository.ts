@@ -1,5 +1,7 @@
 /** Reads the blobs of a Git repository in batches, to start few Git processes. */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { once } from '../../base/memoize.ts'
 import { TooLargeError } from '../../node/files/read-file.ts'
 import { GitError, runGitReadOnly } from './git.ts'
 
@@ -8,6 +10,8 @@ export interface Repository {
   /** Queues a blob for prefetching with the next batch, unless it is large or no longer needed by then. */
   expect(id: string, isNeeded: () => boolean): void
   read(id: string, limit: number): Buffer
+  /** Whether it is a partial clone, which can lack the blobs of other commits. */
+  isPartial(): boolean
 }
 
 type Failure = (details?: string) => Error
@@ -58,6 +62,9 @@ export function openRepository(folder: string, failure: Failure): Repository {
   }
   return {
     run,
+    isPartial: once(() =>
+      /^(?:remote\..*\.promisor=true|extensions\.partialclone=)/m.test(run(['config', '--list']).toString()),
+    ),
     expect: (id, isNeeded) => void (sizes.has(id) || prefetchQueue.set(id, isNeeded)),
     read(id, limit) {
       if (!blobs.has(id)) load(id, limit)
