@@ -42,11 +42,10 @@ export function findLoweredSeverity(
 
 /** Whether a file is one object without apiVersion and kind, which nothing includes. Its kind is then only a guess. */
 function isLoneDump(uri: string, snapshot: Snapshot): boolean {
-  const [only, ...others] = snapshot.files.get(uri)?.objects() ?? []
+  const objects = snapshot.files.get(uri)?.objects() ?? []
+  const only = objects.length === 1 ? objects[0] : undefined
   const isPlain = snapshot.project().isPlain(resolvePath(uri))
-  return (
-    isPlain && only !== undefined && others.length === 0 && !canDifferFromText(only) && !only.apiVersion && !only.kind
-  )
+  return isPlain && only !== undefined && !canDifferFromText(only) && !only.apiVersion && !only.kind
 }
 
 const listTestDataFiles = (snapshot: Snapshot): ReadonlySet<string> =>

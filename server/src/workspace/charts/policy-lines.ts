@@ -8,7 +8,7 @@ import type { ChartFile } from '../../helm/model/types.ts'
 import { INSTALLER_ANNOTATION } from '../../objects/installer-annotations.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { ChangedStatements } from './changed-statements.ts'
-import { findDocumentAround, findSpanWithBranches, listContents, POLICY_KIND } from './statement-relevance.ts'
+import { createDocumentReader, findSpanWithBranches, listContents, POLICY_KIND } from './statement-relevance.ts'
 import { findTemplateKinds, listWrittenKinds } from './template-kinds.ts'
 import { findValueReaders, onlyOpensMap } from './value-readers.ts'
 import { isNeverReadKey, listFieldsAt } from './workload-fields.ts'
@@ -114,7 +114,12 @@ function hasActiveMetadata({ file, statement }: PlacedStatement, { start, end }:
 export function isInPolicyDocument({ file, statement, definition }: PlacedStatement, line?: Span): boolean {
   if (!mayHavePolicy(file)) return false
   const span = line ?? (isControlStatement(statement) ? findSpanWithBranches(statement) : statement)
-  const text = definition === undefined ? findDocumentAround(file, span) : findDefinitionAround(file, span)
+  return definition === undefined ? hasPolicyKindAround(file, span) : hasPolicyKind(findDefinitionAround(file, span))
+}
+
+const hasPolicyKindAround = createDocumentReader(hasPolicyKind)
+
+function hasPolicyKind(text: string): boolean {
   const listedKinds = /^items:/m.test(text) ? (text.match(/^[ -]+kind:.*/gm) ?? []) : []
   return [...(findTemplateKinds(text) ?? listWrittenKinds(text)), ...listedKinds].some(kind => POLICY_KIND.test(kind))
 }

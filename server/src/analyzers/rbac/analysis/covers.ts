@@ -24,7 +24,7 @@ export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
  * resource are compared, because a generated role can have thousands.
  */
 export function createCoveringRuleFinder(rules: readonly PolicyRule[]) {
-  const entries = rules.flatMap(rule => rule.resources.map(pattern => ({ pattern, rule })))
+  const entries = rules.flatMap(rule => Array.from(new Set(rule.resources), pattern => ({ pattern, rule })))
   const byPattern = groupBy(entries, ({ pattern }) => pattern)
   return (rule: PolicyRule, isAccepted: (coveringRule: PolicyRule) => boolean): PolicyRule | undefined => {
     const covers = (candidate: PolicyRule) => roleRuleCovers(candidate, rule) && isAccepted(candidate)
