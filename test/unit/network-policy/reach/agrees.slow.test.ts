@@ -7,6 +7,7 @@ import type {
   End,
   Reach,
   ReachSide,
+  ReachVerdict,
   ReachWorkload,
   SourceText,
 } from '../../../../server/src/index.ts'
@@ -31,36 +32,47 @@ const isDecidedByPolicyWithoutNamespace = ({ policies }: Reach, { byPolicies }: 
 const saysItIsIncomplete = ({ notes }: Reach): boolean =>
   notes.some(note => note.includes('may apply to more pods than this list shows'))
 
+/** The matrix lists an address as that of a host. `explain` gives that verdict with a condition if the address may be a pod's. */
+function readVerdictForHost(verdict: string): boolean | undefined {
+  const word = /It is (allowed|denied) if no pod has [\d.]+(?:$|\.?\s)/.exec(verdict)?.[1]
+  return word === undefined ? undefined : word === 'allowed'
+}
+
 /** Asserts that `explain` agrees with the reachability matrix on every connection that the matrix distinguishes. */
 function assertAgrees(texts: SourceText[]): void {
   const found = reach(texts)
   const explain = openWorkspace(texts).explain
+  const ports = PROTOCOLS.flatMap(protocol => tellingPorts(found).map(port => ({ protocol, port })))
   for (const ends of pairsOf(found)) {
     const verdict = verdictOn(found, ends)
     assert(verdict, JSON.stringify(ends))
-    for (const protocol of PROTOCOLS) {
-      for (const port of tellingPorts(found)) {
-        const asked = { ...ends, protocol, port }
-        const [answer] = explain(asked)
-        assert(answer?.kind === 'network-policy')
-        if (isDecidedByPolicyWithoutNamespace(found, answer.outcome) && saysItIsIncomplete(found)) continue
-        const { byPolicies, dependsOn } = answer.outcome
-        // An error in a policy makes a whole list uncertain, and not its cells.
-        const hasSameDoubt = answer.likely === 'Allowed' && dependsOn.every(reason => found.dependsOn.includes(reason))
-        const allowed = hasSameDoubt || answer.outcome.allowed
-        const about = `${JSON.stringify(ends)} ${protocol} ${port}`
-        assert.equal(allows(verdict, asked), allowed, about)
-        const rules = byPolicies.flatMap(({ direction, policy, effect, rule }) =>
-          effect === 'allow' ? [`${direction} ${policy} ${rule}`] : [],
-        )
-        if (allowed === true) assert.deepEqual(rulesOn(found, verdict, asked), rules.sort(), about)
-        const denying = byPolicies.filter(({ effect }) => effect === 'isolate')
-        const told = policiesOn(found, verdict)
-        for (const { direction, policy } of denying) assert(told.includes(`${direction} ${policy}`), about)
-      }
-    }
+    const results = ports.flatMap(port => {
+      const asked = { ...ends, ...port }
+      const [answer] = explain(asked)
+      assert(answer?.kind === 'network-policy')
+      if (isDecidedByPolicyWithoutNamespace(found, answer.outcome) && saysItIsIncomplete(found)) return []
+      const { byPolicies, dependsOn } = answer.outcome
+      // An error in a policy makes a whole list uncertain, and not its cells.
+      const hasSameDoubt = answer.likely === 'Allowed' && dependsOn.every(reason => found.dependsOn.includes(reason))
+      const allowed = hasSameDoubt || (readVerdictForHost(answer.verdict) ?? answer.outcome.allowed)
+      const about = JSON.stringify(asked)
+      // A cell is uncertain as a whole. A port that is denied in any case must not be among its ports.
+      const cell = allowed === false && hasUncertainSide(verdict) ? { ...verdict, allowed: 'some' as const } : verdict
+      assert.equal(allows(cell, asked), allowed, about)
+      const rules = byPolicies.flatMap(({ direction, policy, effect, rule }) =>
+        effect === 'allow' ? [`${direction} ${policy} ${rule}`] : [],
+      )
+      if (allowed === true) assert.deepEqual(rulesOn(found, verdict, asked), rules.sort(), about)
+      const denying = byPolicies.filter(({ effect }) => effect === 'isolate')
+      const told = policiesOn(found, verdict)
+      for (const { direction, policy } of denying) assert(told.includes(`${direction} ${policy}`), about)
+      return allowed
+    })
+    if (verdict.allowed === 'depends' && results.length > 0) assert(results.includes('depends'), JSON.stringify(ends))
   }
 }
+
+const hasUncertainSide = ({ egress, ingress }: ReachVerdict): boolean => [egress, ingress].some(isUncertain)
 
 /** Here a verdict can depend for some ports only. Any address can be that of a name or a node, which reach lists apart. */
 function assertFollows(texts: SourceText[]): void {
