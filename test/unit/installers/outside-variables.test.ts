@@ -34,6 +34,8 @@ test.each<Record<string, string>>([
   { 'a.sh': 'T=VALUE\ntofu -chdir="$1" apply \\\n  -var="team=$T"' },
   { 'a.sh': 'terraform apply -var "$name=VALUE"' },
   { 'a.sh': 'terraform apply -var team=VALUE', 'infra/terraform.tfvars': 'team = "b"' },
+  { 'bin/apply': '#!/bin/sh\nterraform apply -var team=VALUE' },
+  { 'bin/apply': '#!/usr/bin/env python3\nteam = "VALUE"\nrun(["terraform", "apply", "-var", f"team={team}"])' },
   { Makefile: 'export TF_VAR_team = VALUE' },
   { Makefile: 'export TF_VAR_team ?= VALUE' },
   { Jenkinsfile: "withEnv(['TF_VAR_team=VALUE']) { sh 'make' }" },

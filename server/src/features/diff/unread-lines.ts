@@ -1,7 +1,7 @@
 /** Lists the changes that speak of access in files without Kubernetes objects: scripts, Terraform, and the settings of other tools. */
 
 import type { Diff, NotCompared } from '../../api/diff.ts'
-import { isInstallerFileName } from '../../base/file-names.ts'
+import { isInstallerFileName, toTypedPath } from '../../base/file-names.ts'
 import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
@@ -30,7 +30,7 @@ export function listUnreadLines(
       .flatMap(location => (location ? resolvePath(location.uri) : [])),
   )
   const installerFiles = VERSIONS.flatMap(version => findChangedFiles(snapshots, version)).filter(
-    ({ path }) => isInstallerFileName(path) && !snapshots.after.project().charts.isOfChart(path),
+    file => isInstallerFileName(toTypedPath(file)) && !snapshots.after.project().charts.isOfChart(file.path),
   )
   const paths = new Set([...installerFiles, ...unusedFiles].map(({ path }) => path))
   const texts = [...paths]

@@ -1,6 +1,6 @@
 /** Finds the variables that scripts and pipelines set with -var or TF_VAR_. Their values are not evaluated. */
 
-import { fileNameOfPath, folderOfPath, isScriptFileName, isTerragruntFile } from '../../base/file-names.ts'
+import { fileNameOfPath, folderOfPath, isScriptFileName, isTerragruntFile, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { blankCommentLines, describeWithDefinitions, splitLogicalLines } from '../unevaluated-text.ts'
@@ -34,7 +34,7 @@ const FOLDER = /(?:\b(?:cd|pushd) +|-chdir=|\bworking[-_]?dir(?:ectory)?: +|\bdi
 const joinListItems = (text: string): string => text.replace(/(-var["']?)\s*\n\s*- /g, '$1 ')
 
 export const readScriptVariables = memoizeByObject((file: ChartFile): OutsideVariable[] => {
-  const isScript = isScriptFileName(file.path) || /\.(?:ya?ml|env)$/.test(file.path)
+  const isScript = isScriptFileName(toTypedPath(file)) || /\.(?:ya?ml|env)$/.test(file.path)
   if (!isScript || !/TF_VAR_|-var\b/.test(file.text())) return []
   const lines = splitLogicalLines(joinListItems(blankCommentLines(file.text())))
   // Packer has the same flag.
@@ -49,7 +49,7 @@ export const readScriptVariables = memoizeByObject((file: ChartFile): OutsideVar
 
 /** Python reads a variable without a dollar sign, so its definition can be any line. */
 const describeSettings = (lines: readonly string[], file: ChartFile): string =>
-  file.path.endsWith('.py') ? file.text() : describeWithDefinitions(lines, file.text())
+  toTypedPath(file).endsWith('.py') ? file.text() : describeWithDefinitions(lines, file.text())
 
 /** Returns the words of a script that runs Terraform in literal folders. Any other script can be for any module. */
 const listWordsIfPlaced = memoizeByObject((file: ChartFile): { words?: ReadonlySet<string> } => {

@@ -47,8 +47,9 @@ export interface ModuleCall {
 const listBlocks = ({ run, module }: ModuleCall, type: string, word: string): PlacedBlock[] =>
   module.files.flatMap(file => {
     spendSteps(1 + file.text().length / 1000)
-    const blocks = file.text().includes(word) ? parseTerraformFile(file, run.parser)?.blocks : undefined
-    return blocks?.flatMap(block => (block.type === type ? { block, file } : [])) ?? []
+    if (!file.text().includes(word) || !file.text().includes(type)) return []
+    const blocks = parseTerraformFile(file, run.parser)?.blocks ?? []
+    return blocks.filter(block => block.type === type).map(block => ({ block, file }))
   })
 
 /** A block that an override file changes counts as missing, which makes it unknown. */

@@ -1,5 +1,5 @@
 /** Recognizes deployers: the Flux, Argo CD and Kyverno objects that make a controller apply more objects. */
-import { isProgramFileName, isTerraformModuleFile, isTerragruntFile } from '../../base/file-names.ts'
+import { isProgramFileName, isTerraformModuleFile, isTerragruntFile, toTypedPath } from '../../base/file-names.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { HELM_IN_YAML } from '../../installers/other-tools/pipelines.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
@@ -82,7 +82,8 @@ export function hasUnknownGitOpsKind(object: KubernetesObject): boolean {
   return !deployerKindOf(object) && !isFluxSource(object) && !isResourceSet(object)
 }
 
-const COMMAND_FILE = /(?:\.(?:sh|bash|mk|ps1|cmd|bat)|[Mm]akefile|gitlab-ci\.ya?ml|\.github\/workflows\/[^/]*)$/
+const COMMAND_FILE =
+  /(?:\.(?:sh|bash|mk|ps1|cmd|bat)|[Mm]akefile|package\.json|gitlab-ci\.ya?ml|\.github\/workflows\/[^/]*)$/
 
 const HELM_COMMAND = /helm(?:.|(?<=[\\`^])\r?\n){0,500}?\b(?:install|upgrade)\b/i
 
@@ -92,7 +93,7 @@ export const mayInstallCharts = (file: { path: string; text(): string }): boolea
   (isTerraformModuleFile(file.path) && listLocalSources(file).length > 0) ||
   /helmfile[^/]*\.(?:ya?ml|gotmpl)$|helmfile\.d\//.test(file.path) ||
   (/gitlab-ci\.ya?ml$/.test(file.path) && file.text().includes('include:')) ||
-  ((COMMAND_FILE.test(file.path) || isProgramFileName(file.path)) && HELM_COMMAND.test(file.text()))
+  ((COMMAND_FILE.test(toTypedPath(file)) || isProgramFileName(toTypedPath(file))) && HELM_COMMAND.test(file.text()))
 
 /** A pipeline can have any name. */
 export const mayHaveHelmJob = (text: string): boolean =>

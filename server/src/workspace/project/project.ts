@@ -1,5 +1,5 @@
 import type { RemoteSource } from '../../api/download.ts'
-import { isGoFile, isKustomization, isScriptFileName, KUSTOMIZATION_FILES } from '../../base/file-names.ts'
+import { isGoFile, isKustomization, isScriptFileName, KUSTOMIZATION_FILES, toTypedPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
@@ -201,9 +201,10 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
   const { byFolder, included: includedPaths, patches, disabled: disabledPaths } = index
   const testAssertionPaths = findAssertionFiles(files)
   const looseFiles = files
-    .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path) && !isScriptFileName(path))
+    .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path))
     .filter(({ path, outputOf }) => !outputOf && !includedPaths.has(path) && !charts.isOfChart(path))
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
+    .filter(file => !isScriptFileName(toTypedPath(file)))
   const looseFilesByFolder = once(() => groupBy(looseFiles, getFolder))
   const plainPaths = new Set(
     looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || disabledPaths.has(file.path) ? [] : file.path)),

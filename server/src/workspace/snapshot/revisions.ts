@@ -3,7 +3,7 @@
  * formatting.
  */
 
-import { isChartFile, isGoFile, isKustomization, mayMatterToInstallers } from '../../base/file-names.ts'
+import { isChartFile, isGoFile, isKustomization, mayMatterToInstallers, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { canDifferFromText } from '../../objects/object.ts'
@@ -44,7 +44,7 @@ export function updateRevisions(oldRevisions: Revisions, change: FileChange, pro
   // A script is no YAML, and the template code of a helmfile is not in the YAML tree.
   const isInstaller =
     [oldFile, newFile].some(mayAffectInstallations) ||
-    (mayMatterToInstallers(newFile.path) && !project().charts.isOfChart(newFile.path))
+    ([oldFile, newFile].map(toTypedPath).some(mayMatterToInstallers) && !project().charts.isOfChart(newFile.path))
   if (isInstaller) return { latest, structure: {} }
   if (isGoFile(newFile.path)) return { ...oldRevisions, latest }
   // Every edit in a chart counts, because template code is not in the YAML tree and a chart can print any of its files.
