@@ -12,6 +12,7 @@ import { matchPeers } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { SIDES } from '../evaluate/selection.ts'
+import { resolveNamespace } from '../explain/resolve-ends.ts'
 import { findPodDistinctions } from './distinctions.ts'
 import { listIndexedPolicies, listKnownEnds } from './known-ends.ts'
 import { listReachMembers, type ReachMember } from './members.ts'
@@ -45,9 +46,10 @@ export function* computeNetworkReach(
   const { members, placeholders } = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
   const hasDoubts = policies.some(canRestOnAssumption)
-  const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))].map(
-    pod => (hasDoubts || !pod.workload || pod.isDnsPortAssumed ? addDoubts(pod, policies) : pod),
-  )
+  const pods = [
+    ...members.map(({ pod }) => (hasDoubts ? doubtMember(pod, policies, cluster) : pod)),
+    ...placeholders.map(({ pod }) => doubtClusterDns(withUnselectedAccount(pod), policies)),
+  ]
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const memberClasses = podClasses.slice(0, members.length)
   const columnCount = members.length + new Set(podClasses).size - new Set(memberClasses).size
@@ -93,17 +95,21 @@ const canRestOnAssumption = ({ api, policy }: IndexedPolicy): boolean =>
   api !== 'kubernetes' ||
   [...policy.ingress, ...policy.egress].some(({ peers }) => peers.some(peer => peer.namespaceSelector || peer.ipBlock))
 
-/**
- * As in `explain`, assumptions about a workload can make its verdicts uncertain. For the cluster DNS, that is only worth
- * a line if a lookup is affected. The other pods stand for a selector, and have exactly its labels.
- */
-function addDoubts(pod: PodEndpoint, policies: readonly IndexedPolicy[]): PodEndpoint {
+/** As in `explain`, assumptions about a member can make its verdicts uncertain, also if only a selector describes it. */
+function doubtMember(pod: PodEndpoint, policies: readonly IndexedPolicy[], cluster: ManifestIndex): PodEndpoint {
+  if (pod.workload) return withDoubts(pod)
+  if (pod.isDnsPortAssumed || pod.namespace === '') return doubtClusterDns(pod, policies)
+  return { ...withDoubts(pod), isNamespaceAssumed: resolveNamespace(pod.namespace, cluster).isNamespaceAssumed }
+}
+
+/** A doubt about the cluster DNS is only worth a line if a lookup is affected. Other placeholders have exactly their labels. */
+function doubtClusterDns(pod: PodEndpoint, policies: readonly IndexedPolicy[]): PodEndpoint {
   const doubted = withDoubts(pod)
   const mayAllowLookup = (indexed: IndexedPolicy) =>
     indexed.policy.egress.some(
       rule => opensPort(rule, 'UDP', 53, pod) && hasConditions(matchPeers(rule, doubted, indexed)),
     )
-  return pod.workload || (pod.isDnsPortAssumed && policies.some(mayAllowLookup)) ? doubted : pod
+  return pod.isDnsPortAssumed && policies.some(mayAllowLookup) ? doubted : pod
 }
 
 /** Lists the verdicts between a class of pods and each of the other classes, in both directions. */
