@@ -192,5 +192,7 @@ test.runIf(isThorough)('a large file is read if it is named, otherwise skipped w
     assert.match(run(`whichrule check ${words}`).stdout, /2 problems \(2 errors\) in 2 files\./, words)
   }
   write('more.yaml', '#'.repeat(50_000_001))
-  assert.deepEqual(outcome(run('whichrule check .')).stderr, [`${message} The same applies to more.yaml.`])
+  assert.deepEqual(outcome(run('whichrule check .')).stderr, [
+    message.replace('50 MB.', '50 MB. The same applies to more.yaml.'),
+  ])
 })

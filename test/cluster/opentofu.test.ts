@@ -53,9 +53,9 @@ function evaluateWithTofu(cases: readonly HclCase[]): unknown[] {
 /** Whether each known part of our result is in the real result. */
 function isConsistent(ours: unknown, real: unknown): boolean {
   if (ours === UNKNOWN) return true
-  // yamlencode and jsonencode quote an unknown value of any type, and trimspace can remove more than the known spaces.
+  // yamlencode and jsonencode quote an unknown value of any type, format can escape these quotes, and trimspace can remove more than the known spaces.
   if (typeof ours === 'string' && hasPlaceholder(ours))
-    return typeof real === 'string' && canBecomeText(ours.replace(/\s*"?\ue000"?\s*/g, '\ue000'), real)
+    return typeof real === 'string' && canBecomeText(ours.replace(/\s*(?:\\*")?\ue000(?:\\*")?\s*/g, '\ue000'), real)
   if (typeof ours !== 'object' || typeof real !== 'object' || !ours || !real) return Object.is(ours, real)
   const items = new Map(Object.entries(real))
   return (
