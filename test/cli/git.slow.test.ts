@@ -292,3 +292,11 @@ test.each([
     assert.match(run(script, ''), answer)
   },
 )
+
+test('a partial clone does not need a deleted file without an extension', () => {
+  const script = `echo 'FROM alpine' > build; git add build; git commit -qm second
+    git config remote.origin.promisor true; git config remote.origin.url "$PWD/missing"
+    rm -f ".git/objects/$(git rev-parse HEAD:build | sed 's,..,&/,')"
+    rm build; "$NODE" "$CLI" diff`
+  assert.match(run(script, ''), /^No change in/m)
+})

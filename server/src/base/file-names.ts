@@ -101,14 +101,19 @@ export const mayHaveShebang = (path: string): boolean =>
 /** Linux reads this many bytes to find a script's interpreter (BINPRM_BUF_SIZE). */
 export const SHEBANG_BYTES = 256
 
-/** Finds the extension that the first line stands for. A manifest can also have a shebang, which runs kubectl. */
+/** A file with another shebang is no script to Whichrule. It can be a manifest that kubectl applies. */
+const INTERPRETERS = [
+  { pattern: /^(?:a|ba|da|m?k|z)?sh$/, extension: '.sh' },
+  { pattern: /^(?:python[\d.]*|uv|groovy|node|deno|bun|ruby|perl)$/, extension: '.py' },
+] as const
+
+/** Finds the extension that the first line stands for. */
 function findShebangExtension(start: string): '.sh' | '.py' | undefined {
   const command = /^#!(?:[ \t]*\/|\w).*/.exec(start.slice(0, SHEBANG_BYTES))?.[0].slice(2)
   if (command === undefined) return undefined
   const words = command.trim().split(/\s+/).map(fileNameOfPath)
   const interpreter = words.find(word => !/^(?:env|busybox|with-contenv|-.*|\w+=.*)$/.test(word)) ?? ''
-  if (interpreter === 'kubectl') return undefined
-  return /^(?:ba|z|da|k)?sh$/.test(interpreter) ? '.sh' : '.py'
+  return INTERPRETERS.find(({ pattern }) => pattern.test(interpreter))?.extension
 }
 
 export interface FileWithText {
@@ -120,7 +125,7 @@ export interface FileWithText {
 
 /**
  * Returns the path by which the functions of this module can tell a file's type. For a script without an extension, it ends in
- * ".sh" if the shebang names a shell, and in ".py" for any other program. All other paths are unchanged.
+ * ".sh" if the shebang names a shell, and in ".py" for a language such as Python. All other paths are unchanged.
  */
 export const toTypedPath = (file: FileWithText): string =>
   mayHaveShebang(file.path) ? file.path + (findShebangExtension(file.readStart?.() ?? file.text()) ?? '') : file.path
@@ -152,7 +157,7 @@ export const INSTALLER_FILES_GLOB =
   '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars}'
 
 /** The "scripts" of a package.json are shell commands. */
-export const isPackageFile = (path: string): boolean => /(?:^|[/\\])package\.json$/.test(path)
+const isPackageFile = (path: string): boolean => /(?:^|[/\\])package\.json$/.test(path)
 
 /** Whether installers can need a file's text. A template with values often has the extension of a manifest. */
 export const mayMatterToInstallers = (path: string): boolean =>

@@ -1,4 +1,4 @@
-/** Reads helm install and helm upgrade in shell scripts, Makefiles, GitHub workflows and GitLab jobs. */
+/** Reads helm install and helm upgrade in shell scripts, Makefiles, npm scripts, GitHub workflows and GitLab jobs. */
 
 import { fileNameOfPath, folderOfPath, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -11,6 +11,7 @@ import { listGitHubJobs } from './github.ts'
 import { listGitLabJobs } from './gitlab.ts'
 import { listPipelineFiles } from './gitlab-includes.ts'
 import { listMakeJobs } from './makefile.ts'
+import { listNpmJobs } from './npm-scripts.ts'
 import { translateStep } from './other-languages.ts'
 import { createPaths, type Paths, rootOf } from './paths.ts'
 import type { Job, Run } from './programs.ts'
@@ -64,6 +65,7 @@ const FORMATS: readonly {
     listJobs: file => [{ name: file.path, evaluate: run => runWindowsScript(file, run) }],
   },
   { pattern: /(?:^|\/)(?:GNUm|M|m)akefile$/, starts: ['own'], listJobs: listMakeJobs },
+  { pattern: /(?:^|\/)package\.json$/, starts: ['own'], listJobs: listNpmJobs },
   { pattern: /\.mk$/, starts: ['root', 'own'], listJobs: listMakeJobs },
   { pattern: /(?:^|\/)\.github\/workflows\/[^/]+\.ya?ml$/, starts: ['root'], listJobs: listGitHubJobs },
   {

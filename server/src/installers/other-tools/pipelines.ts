@@ -1,6 +1,6 @@
 /** The fallback for pipelines and programs without a reader, such as those of Jenkins, Azure Pipelines and CircleCI. */
 
-import { isPackageFile, isProgramFileName } from '../../base/file-names.ts'
+import { isProgramFileName } from '../../base/file-names.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -117,15 +117,6 @@ function listCodeOfProgram(text: string): CommandLine[] {
   return listCommandLines(stages.map(stage => (isTest(stage) ? stage.replace(/helm/gi, '____') : stage)).join(''))
 }
 
-function listCodeOfPackage(text: string): CommandLine[] {
-  const root = parseStream(text).documents[0]?.document.root
-  const scripts = root?.type === 'mapping' ? fieldOf(root, 'scripts')?.value : undefined
-  if (scripts?.type !== 'mapping') return []
-  return fieldsOf(scripts)
-    .all.flatMap(({ value }) => listCodeOfField(value))
-    .filter(({ code }) => !CREATES_CLUSTER.test(code))
-}
-
 const listReleasesOfCode = (lines: readonly CommandLine[]): WrittenRelease[] =>
   lines.flatMap(({ code, span }) => listHelmCommands(code).map(command => ({ ...command, span })))
 
@@ -150,15 +141,5 @@ export const PIPELINE_TOOLS: readonly UnevaluatedTool[] = [
     fileName: /\.ya?ml$/,
     words: HELM_IN_YAML,
     listReleases: text => listReleasesOfCode(listCodeOfYaml(text)),
-  },
-  {
-    ...FALLBACK,
-    name: 'a helm command',
-    fileName: { test: isPackageFile },
-    words: HELM_IN_YAML,
-    // npm turns the other fields of the file into variables.
-    describe: (texts, fileText) =>
-      texts.some(text => text.includes('npm_package_')) ? fileText : FALLBACK.describe(texts, fileText),
-    listReleases: text => listReleasesOfCode(listCodeOfPackage(text)),
   },
 ]

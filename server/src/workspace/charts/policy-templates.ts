@@ -14,7 +14,10 @@ export {
 } from '../../helm/analysis/offered-values.ts'
 
 /** Creates a value search over the templates that can print one of these kinds, including subchart templates. */
-export function searchInTemplates({ chart, release }: InstalledChart, kinds: readonly string[]): ValueSearch {
+export function searchInTemplates(
+  { chart, release }: Pick<InstalledChart, 'chart' | 'release'>,
+  kinds: readonly string[],
+): ValueSearch {
   const files = new Set(buildCallGraph(chart.loaded).statements.map(({ file }) => file))
   const templates = [...files].filter(file => canPrintKind(file, kinds))
   return { chart, release, templates: new Set(templates), kinds }

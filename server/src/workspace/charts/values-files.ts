@@ -9,7 +9,6 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { listAncestorFolders } from '../files/paths.ts'
 import type { Charts } from './find-charts.ts'
-import { canPrintKind } from './template-kinds.ts'
 
 /** Most JSON files are something else, so their name must say "values". */
 const VALUES_FILE = /\.ya?ml$|\bvalues(?!\.schema\.)\b[^/]*\.json$/
@@ -59,15 +58,8 @@ const listTopKeys = memoizeByObject((file: ChartFile): string[] =>
 const listChartKeys = memoizeByObject((chart: Chart): ReadonlySet<string> => {
   const files = [...chart.loaded.files]
   const declared = files.flatMap(([path, file]) => (path === 'values.yaml' ? listTopKeys(file) : []))
-  const used = files.flatMap(([path, file]) => (path.startsWith('templates/') ? listUsedKeys(file) : []))
+  const used = files.flatMap(([path, file]) =>
+    path.startsWith('templates/') ? Array.from(file.text().matchAll(/\.Values\.(\w+)/g), ([, key = '']) => key) : [],
+  )
   return new Set([...declared, ...used, ...chart.dependencies, 'global'])
 })
-
-/** Lists the top-level values that the templates for these kinds read. */
-export const listKeysOfTemplates = (chart: Chart, kinds: readonly string[]): string[] =>
-  chart.files
-    .filter(file => kinds.some(kind => file.text().includes(kind)) && canPrintKind(file, kinds))
-    .flatMap(listUsedKeys)
-
-const listUsedKeys = (template: ChartFile): string[] =>
-  Array.from(template.text().matchAll(/\.Values\.(\w+)/g), ([, key = '']) => key)

@@ -5,8 +5,6 @@
 
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
 import { groupOfApi, listApisOfCrd } from '../charts/apis.ts'
 import type { Applied } from './application.ts'
 import type { Part } from './follow.ts'
@@ -29,11 +27,5 @@ const listDefinedApis = (applied: Applied, group: string): string[] => [
 ]
 
 const listApisOfResources = memoizeByObject(({ resources }: Applied) =>
-  resources.flatMap(({ object, optional }) =>
-    optional === undefined ? [...listApisOfCrd(object), ...listApisOfPolicy(object)] : [],
-  ),
+  resources.flatMap(({ object, optional }) => (optional === undefined ? listApisOfCrd(object) : [])),
 )
-
-/** A network plugin such as Cilium creates its CRDs at run time, so only its policies show that the cluster has them. */
-const listApisOfPolicy = ({ apiVersion, kind = '' }: KubernetesObject): string[] =>
-  apiVersion !== undefined && NETWORK_POLICY_KINDS.includes(kind) ? [apiVersion, `${apiVersion}/${kind}`] : []

@@ -75,6 +75,8 @@ export interface Build {
 export interface ChartRelease {
   chart: Chart
   release: Release
+  /** The APIs of add-ons that the templates for roles and policies look for, and do not find. */
+  absentPolicyApis: readonly string[]
 }
 
 export const listReleases = (builds: readonly Build[]): ChartRelease[] => [

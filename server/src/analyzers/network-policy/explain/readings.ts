@@ -41,7 +41,7 @@ export function* compareWorkloads(
   const readings = yield* flatMapTask(listSelectedConnections(placed, cluster), ({ connection, notes }) => {
     const doubted = doubtAssumptions(evaluate(connection), () => evaluate(connection, withDoubts))
     const { evaluated, doubts } = doubted
-    const ofAddresses = doubtPodAddresses(evaluated)
+    const ofAddresses = doubtPodAddresses(evaluated, placed)
     const allNotes = [...doubted.notes, ...ofAddresses.notes, ...notes, ...describeLookedUpName(connection, evaluated)]
     const allDoubts = [...doubts, ...ofAddresses.doubts, ...listPortDoubts(connection, evaluated)]
     return [{ connection, evaluated, notes: allNotes, doubts: allDoubts }]

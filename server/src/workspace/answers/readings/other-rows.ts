@@ -16,7 +16,7 @@ import { guessOmittedTargets } from './omitted-targets.ts'
 import { guessOtherCharts } from './other-charts.ts'
 import { findReadingRemedy, type Guess, type TriedReading, tryReadings } from './reading.ts'
 import { guessValuesFiles } from './values-files.ts'
-import { guessValuesPairs } from './values-pairs.ts'
+import { guessValuesSets } from './values-sets.ts'
 
 type ListGuesses = <T>(context: QueryContext<T>, rows: readonly Row<T>[]) => Task<Guess[]>
 
@@ -24,7 +24,7 @@ type ListGuesses = <T>(context: QueryContext<T>, rows: readonly Row<T>[]) => Tas
 const GUESS_LISTS: readonly ListGuesses[] = [
   guessOmittedTargets,
   guessValuesFiles,
-  guessValuesPairs,
+  guessValuesSets,
   guessAddOnApis,
   guessPlacements,
   guessNeighbors,

@@ -23,6 +23,7 @@ import type { QueryContext } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
 import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
+import { readWithApis } from './add-on-apis.ts'
 import { extendRowName, type Guess, type Reading } from './reading.ts'
 
 /** A release with one of its values files. */
@@ -77,11 +78,11 @@ export function* readWithVariants<T>(
     ])
   }
   // The smallest row has the shortest name.
-  return rows
+  const readings = rows
     .toSorted((a, b) => a.cluster.targets.length - b.cluster.targets.length)
     .filter(({ cluster }) => cluster.targets.some(target => replacements.has(target)))
     .map(({ name: rowName, cluster }) => ({
-      type: 'values file',
+      type: 'values file' as const,
       title: extendRowName(rowName, name),
       original: {
         cluster,
@@ -95,6 +96,11 @@ export function* readWithVariants<T>(
         cluster.parts,
       ),
     }))
+  // A template often only looks for an API once a value enables it.
+  const withApis = yield* concatTask(readings, function* ({ title, cluster, original }) {
+    return (yield* readWithApis({ name: title, cluster }, snapshot)).map(reading => ({ ...reading, original }))
+  })
+  return [...readings, ...withApis]
 }
 
 /** An installation can have several releases. This keeps only the objects of one chart, or only the others. */

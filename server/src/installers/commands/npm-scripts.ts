@@ -1,0 +1,34 @@
+/** Reads the "scripts" of a package.json. npm runs each in a shell, in the file's folder. */
+
+import type { ChartFile } from '../../helm/model/types.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { childAt, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
+import type { Job, Run } from './programs.ts'
+import { Scope } from './scope.ts'
+import { parseEmbeddedScript } from './script.ts'
+import { Shell } from './shell.ts'
+import { START } from './symbols.ts'
+
+/** npm passes these fields as variables, such as $npm_package_version (@npmcli/run-script, package-envs.js). */
+function createPackageScope(root: Node | undefined, run: Run): Scope {
+  const scope = new Scope(run.symbols)
+  scope.set('PWD', START)
+  const fields = [
+    ...['name', 'version'].map(key => [key, childAt(root, key)] as const),
+    ...listJobEntries(childAt(root, 'config')).map(([key, node]) => [`config_${key}`, node] as const),
+  ]
+  for (const [key, node] of fields) scope.set(`npm_package_${key}`, scalarTextOf(node))
+  return scope
+}
+
+export function listNpmJobs(file: ChartFile): Job[] {
+  const { root, offset } = parseJobFile(file)
+  return listJobEntries(childAt(root, 'scripts')).flatMap(([name, node]) => {
+    if (node?.type !== 'scalar') return []
+    const span = { start: offset + node.start, end: offset + node.end }
+    const evaluate = (run: Run) =>
+      void new Shell(run, createPackageScope(root, run)).runScript(parseEmbeddedScript(node.text, file, span))
+    // In the name of a target, a colon starts the release.
+    return { name: `${file.path}@${name.replaceAll(':', '-')}`, evaluate }
+  })
+}
