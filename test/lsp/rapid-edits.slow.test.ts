@@ -65,7 +65,10 @@ function someEdit(random: Random, before: string): Edited {
 }
 
 const said = ({ range, code, message }: Diagnostic) => ({ range, rule: code, message })
-const suggestion = ({ range, rule, message }: Problem) => ({ range, rule, message })
+/** `check` lowers the problems of such a file, but the editor does not if it is open. */
+const LOWERED = / Nothing says that this file is a manifest\.$/
+
+const suggestion = ({ range, rule, message }: Problem) => ({ range, rule, message: message.replace(LOWERED, '') })
 
 async function itemsOf(client: TestClient, version: number, pulls: boolean): Promise<Diagnostic[]> {
   if (!pulls) return client.pushed(version)
