@@ -14,15 +14,16 @@ import { hclParser } from '../../support/hcl.ts'
 /** Settings of Git, a configuration, and folders that the command line skips. The library's caller handles all of these. */
 const CHOOSES_FILES = /(?:^|\/)(?:\.git\w+|\.whichrule\.yaml|node_modules\/.*|vendor\/.*)$/
 
-/** The command line skips a file such as binding.yaml.tftpl, but the library reads each text that it gets. */
-const isSkippedYaml = (path: string): boolean => isYamlFileName(path) && !isManifestFileName(path)
+/** The command line does not load binding.yaml.tftpl, users.csv, render.rb or .env, but the library reads each text that it gets. */
+const isUnloaded = (path: string): boolean =>
+  (isYamlFileName(path) && !isManifestFileName(path)) || /\.(?:csv|rb)$|(?:^|\/)\.env$/.test(path)
 
 function comparesWholeFolder(id: string): boolean {
   const { steps, setup, files, changedFiles } = readCase(id)
   const command = steps[0]?.command ?? ''
   const hasOnlyOutputOptions = /^whichrule diff(?: --(?:fail-on \S+|format \S+|verbose))*$/.test(command)
   const paths = [...files.keys(), ...changedFiles.keys()]
-  const choosesFiles = paths.some(path => path.startsWith('../') || CHOOSES_FILES.test(path) || isSkippedYaml(path))
+  const choosesFiles = paths.some(path => path.startsWith('../') || CHOOSES_FILES.test(path) || isUnloaded(path))
   const hasOnlyTexts = [...files.values(), ...changedFiles.values()].every(content => isUtf8(Buffer.from(content)))
   // Past a size limit, the command line prints no list.
   const isRefused = steps[0]?.recordedStdout === ''

@@ -51,6 +51,11 @@ export interface Run {
 }
 
 /** A script, a Make target or a CI job. */
+/** Records each file that a path can mean, so that a diff lists its change even if it is not loaded. */
+export function addProgramPaths(absolutePath: string, { paths, programPaths }: Run): void {
+  for (const path of paths.starts.flatMap(start => paths.resolve(absolutePath, start) ?? [])) programPaths.add(path)
+}
+
 export interface Job {
   name: string
   evaluate(run: Run): void

@@ -7,7 +7,7 @@ import type { InstalledRelease, Unknown } from '../installation.ts'
 import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
 import { matchFiles, toAbsolute } from './paths.ts'
-import type { HelmCall, Run } from './programs.ts'
+import { addProgramPaths, type HelmCall, type Run } from './programs.ts'
 import { readSetFlag, SET_FLAGS } from './set-flags.ts'
 import { isKnown, MARKER, type Split, type Symbols } from './symbols.ts'
 
@@ -79,10 +79,7 @@ function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCal
   const words = [program, ...flags.filter(({ name }) => name === 'post-renderer-args').map(({ value }) => value)]
   // The script can also be an argument, as with "--post-renderer bash".
   const absolutePaths = words.map(word => toValuesPath(word, call.folder, symbols))
-  for (const path of absolutePaths.flatMap(absolute =>
-    paths.starts.flatMap(start => paths.resolve(absolute, start) ?? []),
-  ))
-    run.programPaths.add(path)
+  for (const path of absolutePaths) addProgramPaths(path, run)
   const files = absolutePaths.flatMap(path => paths.findFile(path) ?? [])
   for (const file of files) run.inputs.add(file)
   const texts = files.map(file => file.unreadReason ?? file.text())

@@ -6,6 +6,7 @@ import { matchPattern, type TestContext, testExpression, testWords } from './con
 import { Flow } from './flow.ts'
 import { rootOf } from './paths.ts'
 import {
+  addProgramPaths,
   addRepository,
   createsCluster,
   editsInPlace,
@@ -351,7 +352,9 @@ export class Shell implements TestContext {
 
   private source([path = '', ...words]: readonly string[]): void {
     const { scope, run } = this
-    const file = run.paths.findFile(scope.symbols.withDefaults(toAbsoluteInShell(path, this.scope)))
+    const absolutePath = scope.symbols.withDefaults(toAbsoluteInShell(path, this.scope))
+    const file = run.paths.findFile(absolutePath)
+    if (!file) addProgramPaths(absolutePath, run)
     if (!file || file.unreadReason || this.active.has(file.path)) return
     const outer = scope.get('BASH_SOURCE')
     const isSibling = folderOfPath(file.path) === run.paths.resolve(HERE, '')

@@ -46,7 +46,7 @@ export function inflateCharts(
     const inflate = function* (): Task<Build> {
       const release = { name, namespace, kubernetesVersion, values, skipCrds: !item.bool('includeCRDs') }
       const { resources, gaps, releases, assumptions } = yield* installRelease(chart, release, files.fileAt, {
-        keepsNamespaces: true,
+        isWithoutCluster: true,
         inlineValues: { object, path: [...item.path, 'valuesInline'] },
       })
       const inflated = resources.map(resource => withAssumptions({ ...resource, isInflated: true }, assumptions))
