@@ -40,7 +40,7 @@ export interface Run {
   /** The absolute paths of the files that commands write, numbered in that order. */
   written: Map<string, number>
   inputs: Set<ChartFile>
-  /** The programs that it may run as post-renderers. A diff lists a change to one that is not loaded. */
+  /** The programs that it may source, or run as post-renderers. A diff lists a change to one that is not loaded. */
   programPaths: Set<string>
   /** The parts that can install anything, and that were not evaluated. */
   unread: Unknown[]
