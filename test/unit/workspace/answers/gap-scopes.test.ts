@@ -118,7 +118,8 @@ spec: {group: town.example.com, names: {kind: Tower, plural: towers}, versions: 
   const withCrd = explain(WRITE, files, { ...bell, ...chart('towers', { 'crds/tower.yaml': crd }) })
   assert.deepEqual([withCrd.word, withCrd.assumptions], ['Allowed', []])
   const withoutCrd = explain(WRITE, files, { ...bell, ...chart('towers', {}) })
-  assert.deepEqual([withoutCrd.word, withoutCrd.assumptions], ['Denied', ['no API town.example.com/v1/Tower']])
+  // Something outside of the files can have installed the CRD.
+  assert.deepEqual([withoutCrd.word, withoutCrd.assumptions], ['Depends', ['no API town.example.com/v1/Tower']])
 })
 
 test('A value from a Secret leaves the answer definite, unless it is a switch', () => {
