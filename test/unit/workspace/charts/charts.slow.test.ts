@@ -290,9 +290,9 @@ describe('A policy that asks for an API', () => {
     const { allowed, assumptions } = behind(api, version)
     assert.deepEqual([allowed, assumptions.length], [!isInstalled, 1])
   })
-  it('of an add-on is left out, and the answer says so', () => {
+  it('of an add-on is tried with and without it, and the answer says which it shows', () => {
     const { allowed, assumptions } = behind('cilium.io/v2')
-    assert.deepEqual([allowed, assumptions.at(-1)], [true, 'no API cilium.io/v2'])
+    assert.deepEqual([allowed, assumptions.at(-1)], ['depends', 'no API cilium.io/v2'])
   })
 })
 
