@@ -92,6 +92,16 @@ async function compareWithFreshEditor(history: History, platform: Platform): Pro
   await expectScreen(editor, readExpectedScreen)
 }
 
+/** Histories that once failed. */
+const FOUND: RandomStep[][] = [
+  // The open file is outside of the listed folders, and only its folder is reported as deleted.
+  [
+    { action: 'move a folder', watcher: 'complete', seed: 665035639 },
+    { action: 'open a file', watcher: 'complete', seed: 595208727 },
+    { action: 'delete a folder', watcher: 'only the top folder', seed: 1570417195 },
+  ],
+]
+
 test.each(['node', 'browser'] as const)('a random history ends like a fresh start: %s', async platform => {
   const property = fc.property(arbitrarySteps(platform), async steps => {
     const history = await startHistory(platform)
@@ -99,5 +109,5 @@ test.each(['node', 'browser'] as const)('a random history ends like a fresh star
     await compareWithFreshEditor(history, platform)
     assert.ok(!history.editor.readUris.some(uri => uri.endsWith(SECRET_FILE)))
   })
-  await fc.assert(property, { numRuns: runsOf(200) })
+  await fc.assert(property, { numRuns: runsOf(200), examples: FOUND.map(steps => [steps]) })
 })
