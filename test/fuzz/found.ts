@@ -302,4 +302,10 @@ export const FOUND: (Input & { why: string })[] = [
     at: 39,
     request: '',
   },
+  {
+    why: 'a fix names the cluster next to the missing key "context"',
+    text: 'kind: ClusterConfiguration\napiServer\n extraArgs: -\n - name: audit-webhook-config-file\n   value: w\n---\nkind: Config\nclusters:\n- name: collector\ncontexts:\n-',
+    at: 98,
+    request: '',
+  },
 ]

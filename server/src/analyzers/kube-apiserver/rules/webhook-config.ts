@@ -38,12 +38,10 @@ const connection = defineCheck<ServerContext>()({
     if (!cluster) {
       const [owner, key, part] = context ? [context, 'cluster', 'cluster'] : [root, 'current-context', 'context']
       const at = owner.given(key) ? atEntry([...owner.path, key]) : atKey(context?.path ?? [...root.path, 'contexts'])
-      return report(
-        'name',
-        at,
-        { key, part },
-        { fixes: selectOnlyEntryFixes(listKubeconfigEntries(root, part), owner, key) },
-      )
+      // An entry without the key "context" has no place for the cluster's name.
+      const hasPlace = !context || context.path.at(-1) === 'context'
+      const fixes = hasPlace ? selectOnlyEntryFixes(listKubeconfigEntries(root, part), owner, key) : []
+      return report('name', at, { key, part }, { fixes })
     }
     const server = cluster.text('server')
     if (server === '' || (!server.includes('://') && /\/./.test(server)) || INVALID_PORT.test(server))
