@@ -74,7 +74,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 
 /** Lists the subjects that can send a request. The request's own user is ignored. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
-  const namespace = request.namespace?.replace(ANY_NAMESPACE, '')
+  const namespace = request.namespace?.replace(ANY_NAMESPACE, '') || undefined
   const followsAccounts = isAdminRequest(request)
   const isClusterWide = !request.namespace && !followsAccounts
   const scope = { participants: [{ type: 'namespace', namespace, isClusterWide } as const], followsAccounts }

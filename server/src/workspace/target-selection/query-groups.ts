@@ -22,7 +22,7 @@ import {
   mayHaveParticipant,
   type Query,
 } from './query.ts'
-import { isInEveryCluster, type ReadTest } from './relevance.ts'
+import { isInEveryCluster, mayContinuePath, type ReadTest } from './relevance.ts'
 
 interface Candidates {
   /** The targets that the query is about. Each group has one of them. */
@@ -72,7 +72,8 @@ export function* groupForQuery(
 
 /**
  * Returns a function that removes the targets that only add a gap to a group. Such a target stays if the gap may have a
- * named account or pod that the group lacks, or acts on every cluster, as a Kyverno rule does.
+ * named account or pod that the group lacks, may continue a path to cluster-admin, or acts on every cluster, as a
+ * Kyverno rule does.
  */
 function createGapFilter(query: Query, chosen: ReadonlySet<Target>, isRead: ReadTest) {
   const named = query.participants.filter(isNamedParticipant).filter(isAccountOrPods)
@@ -80,6 +81,7 @@ function createGapFilter(query: Query, chosen: ReadonlySet<Target>, isRead: Read
     (target: Target) =>
       hasAnyParticipant(target, query) ||
       target.gaps.some(isInEveryCluster) ||
+      mayContinuePath(target, query) ||
       appliedObjects(target).some(object => isRead(object, target)),
   )
   return (group: readonly Target[]): readonly Target[] => {
