@@ -38,7 +38,9 @@ export function formatPermissionsText(
   }))
   const qualifier = notes.dependsOn.length > 0 ? 'certain ' : ''
   const bodyLines =
-    rows.length === 0 ? [`no ${qualifier}permissions in ${formatSource(notes)}`] : formatGrantTable(rows, paint)
+    rows.length === 0
+      ? [`no ${qualifier}permissions in ${toPrintableLine(formatSource(notes))}`]
+      : formatGrantTable(rows, paint)
   return lines([...wrapLine(who).map(paint.bold), ...bodyLines, ...noteLines(notes, paint)])
 }
 
@@ -67,7 +69,7 @@ export function formatHoldersText(
   }
   return lines([
     paint.bold(toPrintableLine(grantTitle(requestWithoutUser))),
-    ...(holders.length === 0 ? [`no one, according to ${formatSource(notes)}`] : tableOf(holders)),
+    ...(holders.length === 0 ? [`no one, according to ${toPrintableLine(formatSource(notes))}`] : tableOf(holders)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
     ...(forSomeNames ? [paint.bold('Only some named objects'), ...tableOf(forSomeNames)] : []),
     ...noteLines(notes, paint),
@@ -98,7 +100,7 @@ export function formatAdminPathsText(listing: Holders, view: View): string {
   ])
   return lines([
     paint.bold(`${ADMIN_REQUEST.verb} ${ADMIN_REQUEST.resource}`),
-    ...(sections.length > 0 ? sections : [`no one, according to ${formatSource(listing)}`]),
+    ...(sections.length > 0 ? sections : [`no one, according to ${toPrintableLine(formatSource(listing))}`]),
     ...noteLines(listing, paint),
   ])
 }

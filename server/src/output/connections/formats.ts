@@ -1,6 +1,7 @@
 import { formatFileLine, formatTargetLines } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { toPrintableLine } from '../../base/printable.ts'
 import { createColumn } from '../columns.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 import { formatReachMarkdown } from './markdown.ts'
@@ -43,7 +44,8 @@ export const formatReach = (
 function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
   const parts = reach.inScope > 1 ? formatOverview(buildOverview(reach)) : formatWorkload(reach, nameObject)
   const targetLines = formatTargetLines(reach)
-  const notes = [...reachListNotes(reach).filter(note => !targetLines.includes(note)), ...targetLines.map(dim)]
+  const otherNotes = reachListNotes(reach).filter(note => !targetLines.includes(note))
+  const notes = [...otherNotes.map(toPrintableLine), ...targetLines.map(line => dim(toPrintableLine(line)))]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 
@@ -64,7 +66,9 @@ function formatConnectionLists(
     `    ${SIGN[allowed]} ${padPorts(ports)}  ${formatPeerNames(names, PEERS_LIMIT)}  (${reason})`
   const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
   const head = members.map(({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? formatFileLine(uri, range)}`)
-  return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), ''].join('\n')
+  return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), '']
+    .map(toPrintableLine)
+    .join('\n')
 }
 
 const SIGN: Readonly<Record<ReachVerdict['allowed'], string>> = { all: '✓', some: '✓', none: '✗', depends: '?' }

@@ -10,19 +10,18 @@ import { formatAllowedPorts, formatVerdictReason, oneLine } from './words.ts'
 
 const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
+/** A line break in a name would start a heading or another block. */
+const escapeLine = (text: string): string => escapeMarkdown(oneLine(text))
+
 /** A table of allowed connections, or lists if it would be too wide or the scope is one workload. */
 export function formatReachMarkdown(reach: Reach): string {
   const headings = tableHeadings(reach)
   const isTable = reach.inScope > 1 && headings.length <= DISPLAY_LIMITS.columns
   const { lists, notes: truncationNotes } = isTable ? NO_LISTS : shortenLists(reach)
   const generalNotes = reachListNotes(reach)
-  const notes = [...truncationNotes, ...generalNotes].map(note => `- ${escapeMarkdown(note)}`)
+  const notes = [...truncationNotes, ...generalNotes].map(note => `- ${escapeLine(note)}`)
   const body = isTable ? [matrixTable(reach, headings)] : lists.map(listTables)
-  const parts = [
-    `## ${escapeMarkdown(formatReachTitle(reach))}`,
-    ...body,
-    ...(notes.length > 0 ? [notes.join('\n')] : []),
-  ]
+  const parts = [`## ${escapeLine(formatReachTitle(reach))}`, ...body, ...(notes.length > 0 ? [notes.join('\n')] : [])]
   return `${parts.join('\n\n')}\n`
 }
 
@@ -46,7 +45,7 @@ function fieldText(reach: Reach, { title, verdict }: CellLine): string {
 
 /** "Reaches" and "Is reached by" for one workload, or for several equivalent ones. */
 function listTables({ members, reaches, isReachedBy }: WorkloadConnections): string {
-  const titles = members.map(({ title }) => escapeMarkdown(title)).join(', ')
+  const titles = members.map(({ title }) => escapeLine(title)).join(', ')
   return [`### ${titles}`, listTable('Reaches', reaches), listTable('Is reached by', isReachedBy)].join('\n\n')
 }
 

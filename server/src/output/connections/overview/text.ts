@@ -1,3 +1,4 @@
+import { toPrintableLine } from '../../../base/printable.ts'
 import { createColumn } from '../../columns.ts'
 import { OVERVIEW_SIGNS, type Overview, type OverviewRow } from './overview.ts'
 
@@ -5,11 +6,12 @@ import { OVERVIEW_SIGNS, type Overview, type OverviewRow } from './overview.ts'
 const PORTS_WIDTH = 22
 
 /** A paragraph for each section, one line for the uncertain connections, and one for what is denied. */
-export const formatOverview = ({ sections, uncertain, denied }: Overview): string[] => [
-  ...sections.map(({ title, rows }) => [title, ...formatRows(rows), ''].join('\n')),
-  ...(uncertain ? [`${OVERVIEW_SIGNS.depends} ${uncertain.title}.\n`] : []),
-  `${denied} For all names and the rules, use --workload NAME.\n`,
-]
+export const formatOverview = ({ sections, uncertain, denied }: Overview): string[] =>
+  [
+    ...sections.map(({ title, rows }) => [title, ...formatRows(rows)]),
+    ...(uncertain ? [[`${OVERVIEW_SIGNS.depends} ${uncertain.title}.`]] : []),
+    [`${denied} For all names and the rules, use --workload NAME.`],
+  ].map(lines => `${lines.map(toPrintableLine).join('\n')}\n`)
 
 /** Formats rows, with each heading printed once. */
 function formatRows(rows: readonly OverviewRow[]): string[] {
