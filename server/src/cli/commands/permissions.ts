@@ -12,9 +12,9 @@ import { formatOption, NAMESPACE_OPTION, parseNamespaceOption } from '../argumen
 import type { View } from '../check/report.ts'
 import { formatJsonOutput } from '../formats/json.ts'
 import { formatAdminPathsText, formatHoldersText, formatPermissionsText } from '../formats/permissions.ts'
-import { isAuditLogFile } from '../input/audit-log.ts'
 import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
+import { separateLogs } from '../input/further-logs.ts'
 import { createObjectNamer, type OpenGroup, openGroupsAsCluster } from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
@@ -71,8 +71,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const request = rawValues.request === undefined ? undefined : withRequestFlags(rawValues.request, rawValues)
   const values = expandTargetOption(rawValues, terminal)
   const { format = 'text', prune, write } = values
-  const furtherLogs = values.log ? positionals.filter(path => isAuditLogFile(path, terminal)) : []
-  const paths = positionals.filter(path => !furtherLogs.includes(path))
+  const { logs, paths } = await separateLogs('log', values.log, positionals, terminal)
   rejectContradictions(request, values, paths)
   const cliOptions = { namespace: parseNamespaceOption(values.namespace) }
   const needs = clusterQuestionOfRequests(request === undefined ? [] : [request])
@@ -86,8 +85,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const { snapshot, options } = mergedGroup
   const view = { ...terminal, nameObject: createObjectNamer(groups) }
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
-  if (values.log) {
-    const logs = [...values.log, ...furtherLogs]
+  if (logs) {
     return await printUsage(
       { logs, who: who.user || who.groups ? who : undefined, prune, write, format },
       mergedGroup,

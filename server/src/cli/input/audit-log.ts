@@ -1,5 +1,5 @@
-import { closeSync, fstatSync, readSync } from 'node:fs'
-import { basename, resolve } from 'node:path'
+import { fstatSync } from 'node:fs'
+import { resolve } from 'node:path'
 import type { LogReader } from '../../node/audit-log/read-log.ts'
 import { openRegularFile } from '../../node/files/read-file.ts'
 import { parseFileDescriptor } from '../arguments/arguments.ts'
@@ -37,19 +37,3 @@ export async function* streamWithProgress(
   }
   if (read === 0) onEmpty?.()
 }
-
-/** The shell replaces a pattern after --log by several words, which then look like the paths of manifests. */
-export function isAuditLogFile(file: string, { cwd }: Terminal): boolean {
-  if (/\.ya?ml$/.test(file)) return false
-  try {
-    const start = Buffer.alloc(LOG_START_BYTES)
-    const descriptor = openRegularFile(resolve(cwd, file))
-    readSync(descriptor, start)
-    closeSync(descriptor)
-    return /\.(?:log|jsonl)\b|(?<!\.tar)\.gz$/.test(basename(file)) || start.includes('"requestURI"')
-  } catch {
-    return false
-  }
-}
-
-const LOG_START_BYTES = 4_000

@@ -10,6 +10,7 @@ import type { Terminal } from '../terminal/terminal.ts'
 
 /** A JSON object, a damaged one, or a line of other text. */
 export interface NumberedRecord {
+  source: string
   /** Its first line, counted from 1. */
   line: number
   text: string
@@ -29,7 +30,7 @@ export async function* readRecordBatches(source: string, terminal: Terminal): As
   try {
     for await (const part of readLogParts(streamWithProgress(source, terminal))) {
       for (const batch of divideLogPart(part, BATCH_BYTES)) {
-        const { records, nextLine } = decodeRecords(batch, line)
+        const { records, nextLine } = decodeRecords(batch, source, line)
         line = nextLine
         if (records.length > 0) isEmpty = false
         yield records.filter(({ text }) => !text.startsWith('#'))
@@ -44,7 +45,11 @@ export async function* readRecordBatches(source: string, terminal: Terminal): As
 }
 
 /** Records are decoded one by one, because a substring would keep its whole part in memory. */
-function decodeRecords(part: Buffer, firstLine: number): { records: NumberedRecord[]; nextLine: number } {
+function decodeRecords(
+  part: Buffer,
+  source: string,
+  firstLine: number,
+): { records: NumberedRecord[]; nextLine: number } {
   const latin1 = part.toString('latin1')
   const records: NumberedRecord[] = []
   let line = firstLine
@@ -58,14 +63,14 @@ function decodeRecords(part: Buffer, firstLine: number): { records: NumberedReco
       const text = part.toString('utf8', start, end)
       const json = parseJsonObject(text)
       if (!json || (Array.isArray(json.items) && readTextField(json, 'kind').endsWith('List'))) return false
-      records.push({ line: advanceTo(start), text, json })
+      records.push({ source, line: advanceTo(start), text, json })
       return true
     },
     visit({ type, start, end }) {
       const written = part.toString('utf8', start, end).trim()
       const text = unquote(written)
       const json = type === 'object' || text !== written ? parseJsonObject(text) : undefined
-      if (written !== '') records.push({ line: advanceTo(start), text, json })
+      if (written !== '') records.push({ source, line: advanceTo(start), text, json })
     },
   })
   return { records, nextLine: advanceTo(latin1.length) }

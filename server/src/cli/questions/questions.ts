@@ -21,6 +21,7 @@ import {
   parseNamespaceOption,
   requireSingleVersion,
 } from '../arguments/options.ts'
+import { separateLogs } from '../input/further-logs.ts'
 import { narrowGroupToQuery, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../input/group.ts'
 import { INPUT_OPTIONS } from '../input/input-options.ts'
 import { readFilesToCheck } from '../input/load-input.ts'
@@ -30,16 +31,17 @@ import type { Terminal } from '../terminal/terminal.ts'
 import { inferHelmOption } from './infer-helm-option.ts'
 import { listRequestFlags, REQUEST_OPTIONS, withRequestFlags } from './request-arguments.ts'
 import { type LogEntry, RequestLog } from './request-log.ts'
-import { clusterQuestionOfFile, clusterQuestionOfRequests, type RequestContext } from './requests.ts'
+import { clusterQuestionOfFiles, clusterQuestionOfRequests, type RequestContext } from './requests.ts'
 
 export const QUESTION_OPTIONS = {
   ...REQUEST_OPTIONS,
   request: { value: 'TEXT', multiple: true, description: 'The same as REQUEST.' },
   requests: {
     value: 'FILE|-',
+    multiple: true,
     isPath: true,
     description:
-      'Read requests from a log, or from a file with one request per line. The file can be gzipped. Duplicates and lines without a request are skipped.',
+      'Read requests from a log, or from a file with one request per line. The file can be gzipped, and further logs can follow it. Duplicates and lines without a request are skipped.',
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
@@ -53,12 +55,12 @@ type Arguments = CliArguments<typeof QUESTION_OPTIONS>
  * merged (`together`).
  */
 export async function openQuestions(command: string, args: Arguments, terminal: Terminal) {
-  const { values: rawValues, positionals: paths } = withNamedChart(args, terminal)
+  const { values: rawValues, positionals } = withNamedChart(args, terminal)
   const expandedValues = expandTargetOption(rawValues, terminal)
-  const { requests: requestsFile } = expandedValues
+  const { logs, paths } = await separateLogs('requests', expandedValues.requests, positionals, terminal)
   const requestTexts = (expandedValues.request ?? []).map(text => withRequestFlags(text, expandedValues))
   const [flag] = listRequestFlags(expandedValues)
-  if (flag && requestsFile !== undefined) throw new CommandError(`${flag} cannot be used with --requests.`)
+  if (flag && logs !== undefined) throw new CommandError(`${flag} cannot be used with --requests.`)
   const cliOptions = {
     kubernetesVersion: requireSingleVersion(expandedValues['kubernetes-version'], command),
     featureGates: parseFeatureGatesOption(expandedValues['feature-gates']),
@@ -66,21 +68,21 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
     namespace: parseNamespaceOption(expandedValues.namespace),
     isNamespaceChosen: expandedValues.namespace !== undefined,
   }
-  if ((requestTexts.length === 0) === (requestsFile === undefined)) {
+  if ((requestTexts.length === 0) === (logs === undefined)) {
     const message = `${command} needs either a request, such as "get pods -n shop", or --requests FILE.`
     throw new CommandError(message)
   }
-  if (requestsFile === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
+  if (logs?.includes('-') && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
   const { values, folders } = await inferHelmOption(
     expandedValues,
     { paths, request: requestTexts, given: cliOptions },
     terminal,
   )
   const clusterNeeds =
-    values.context === undefined || requestsFile === undefined
+    values.context === undefined || logs === undefined
       ? clusterQuestionOfRequests(requestTexts)
-      : await clusterQuestionOfFile(requestsFile, terminal)
-  const needsMarkers = requestsFile !== undefined || clusterNeeds.analyzers?.includes('rbac') === true
+      : await clusterQuestionOfFiles(logs, terminal)
+  const needsMarkers = logs !== undefined || clusterNeeds.analyzers?.includes('rbac') === true
   const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, { ...clusterNeeds, needsMarkers })
   const openGroups = groups.map(group => openFileGroup(group, cliOptions))
   const chosen = filterGroupsByTarget(openGroups, values.target).map(narrowGroupToQuery)
@@ -99,15 +101,19 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
   const typedEntries = parsedTexts
     .filter(parsed => 'requests' in parsed)
     .map((parsed): LogEntry => ({ ...parsed, kind: 'typed', count: 1, names: new Set() }))
-  const log = requestsFile === undefined ? undefined : openRequestLog(requestsFile, context, together)
+  const log = logs === undefined ? undefined : openRequestLog(logs, context, together)
   const explainedErrors = parsedTexts.flatMap(parsed => ('problem' in parsed ? parsed.problem : []))
   return { typedEntries, log, explainedErrors, chosen, together }
 }
 
-function openRequestLog(source: string, context: RequestContext, { snapshot, options, target }: OpenGroup): RequestLog {
+function openRequestLog(
+  sources: readonly string[],
+  context: RequestContext,
+  { snapshot, options, target }: OpenGroup,
+): RequestLog {
   const findScope = (request: ApiRequest) => runSync(findLogScope(request, snapshot, { ...options, target }))
   const guardedGroup = options.bucketPermission?.group || SDEWAN_GROUP
-  return new RequestLog(source, { ...context, findScope, guardedGroup })
+  return new RequestLog(sources, { ...context, findScope, guardedGroup })
 }
 
 /**

@@ -58,7 +58,7 @@ interface Sender extends LogScope {
   entries: Map<string, LogEntry>
 }
 
-/** Streams a log, and merges the lines that the files cannot tell apart. Its fields are complete after `read`. */
+/** Streams logs, and merges the lines that the files cannot tell apart. Its fields are complete after `read`. */
 export class RequestLog {
   /** In the order of their first lines. */
   readonly entries: LogEntry[] = []
@@ -72,26 +72,29 @@ export class RequestLog {
   private readonly entriesByKey = new Map<string, LogEntry>()
   private readonly senders = new Map<string, Sender[]>()
   private readonly skipped = { count: 0, example: '', isError: false }
-  private readonly source: string
+  private readonly sources: readonly string[]
   private readonly context: LogContext
 
-  constructor(source: string, context: LogContext) {
-    this.source = source
+  constructor(sources: readonly string[], context: LogContext) {
+    this.sources = sources
     this.context = context
   }
 
   /** Yields each entry when it first appears, so that a pipe that stays open gets answers. Fails if there is none. */
   async *read(terminal: Terminal): AsyncGenerator<LogEntry> {
-    for await (const records of readRecordBatches(this.source, terminal)) {
-      const knownCount = this.entries.length
-      for (const record of records) this.addRecord(record)
-      yield* this.entries.slice(knownCount)
+    for (const source of this.sources) {
+      for await (const records of readRecordBatches(source, terminal)) {
+        const knownCount = this.entries.length
+        for (const record of records) this.addRecord(record)
+        yield* this.entries.slice(knownCount)
+      }
     }
     const { count, example } = this.skipped
     if (this.entries.length === 0) {
       const users = [...this.unknownUsers.keys()]
       const reason = users.length > 0 ? `No file has the users of its events: ${listFirstNames(users)}.` : example
-      throw new CommandError(`${this.source} has no request to answer. ${reason}`.trimEnd())
+      const subject = `${listFirstNames(this.sources)} ${this.sources.length > 1 ? 'have' : 'has'}`
+      throw new CommandError(`${subject} no request to answer. ${reason}`.trimEnd())
     }
     if (count > 0) terminal.err(`whichrule: skipped ${formatQuantity(count, 'line')} without a request. ${example}`)
   }
@@ -114,7 +117,8 @@ export class RequestLog {
     this.isRecorded = true
     const outcome = readEventOutcome(event)
     // Half of a typical log has the stage RequestReceived, which is only worth a mention if there is nothing else.
-    if (!outcome) this.skipped.example ||= `Line ${record.line}: The event has no response status, or status 401.`
+    if (!outcome)
+      this.skipped.example ||= `${this.formatLine(record)}: The event has no response status, or status 401.`
     const sender = outcome && this.findSender(event, record)
     if (!sender) return
     if (sender.isInFiles) this.countEvent(event, outcome, sender, record)
@@ -206,9 +210,13 @@ export class RequestLog {
   }
 
   /** Counts a line without a request. An error that cannot be answered is a better example than a log's first line. */
-  private skip({ line }: NumberedRecord, reason: string, isError = false): void {
+  private skip(record: NumberedRecord, reason: string, isError = false): void {
     if (this.skipped.count++ === 0 || (isError && !this.skipped.isError))
-      Object.assign(this.skipped, { example: `Line ${line}: ${reason}`, isError })
+      Object.assign(this.skipped, { example: `${this.formatLine(record)}: ${reason}`, isError })
+  }
+
+  private formatLine({ source, line }: NumberedRecord): string {
+    return this.sources.length > 1 ? `Line ${line} of ${source}` : `Line ${line}`
   }
 }
 

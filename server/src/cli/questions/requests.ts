@@ -32,13 +32,15 @@ export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQues
  * Like `clusterQuestionOfRequests`, for `--requests`. Asks for all kinds if the input is a pipe, which can only be read
  * once, or an audit log, which would take too long to read twice.
  */
-export async function clusterQuestionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
-  if (parseFileDescriptor(source) !== undefined) return {}
+export async function clusterQuestionOfFiles(sources: readonly string[], terminal: Terminal): Promise<ClusterQuestion> {
+  if (sources.some(source => parseFileDescriptor(source) !== undefined)) return {}
   let question = NOTHING
-  for await (const records of readRecordBatches(source, terminal)) {
-    for (const { text, json } of records) {
-      if (json && isAuditEvent(json)) return {}
-      question = withNeedsOf(question, text)
+  for (const source of sources) {
+    for await (const records of readRecordBatches(source, terminal)) {
+      for (const { text, json } of records) {
+        if (json && isAuditEvent(json)) return {}
+        question = withNeedsOf(question, text)
+      }
     }
   }
   return question === NOTHING ? {} : question

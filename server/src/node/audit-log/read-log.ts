@@ -52,7 +52,7 @@ export async function summarizeLogs(
   return summary
 }
 
-const NO_EVENTS =
+export const NO_EVENTS =
   'has no audit events. It must have the JSON events of kube-apiserver, and can only be compressed with gzip.'
 
 /** Calls `onForeignFile` for a file that has content, but no event. */
