@@ -64,7 +64,15 @@ test('Places are lines of the output, and answers name the target and what Helm 
 
 test('served prints the same objects with and without --external', () => {
   const served = (...args: string[]) => {
-    const { stdout } = run('ticketing', ['served', '--helm', 'chart', '--values', 'values/production.yaml', ...args])
+    const { stdout } = run('ticketing', [
+      'served',
+      '--show-values',
+      '--helm',
+      'chart',
+      '--values',
+      'values/production.yaml',
+      ...args,
+    ])
     return new Set(parseAllDocuments(stdout).map(document => document.toJS()))
   }
   assert.equal(served().size, 10)

@@ -58,6 +58,23 @@ spec:
   serviceAccountName: loom
   containers: [{name: main, image: loom, env: [{name: PASSWORD, value: {{ quote .Values.db.password }} }]}]`
 
+/** `password` is a scalar on one line. */
+const createSettings = (password: string): string[] => [
+  `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: loom, namespace: mill}\ndata:\n${indent(`password: ${password}`)}`,
+  `apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, namespace: mill}
+spec:
+  template:
+    spec:
+      containers:
+      - name: main
+        image: loom
+        command: [migrate, ${password} ]
+        args: [--password, ${password} ]
+        env: [{name: PASSWORD, value: ${password} }]`,
+]
+
 const createRole = (verb: string): string => `apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: loom, namespace: mill}
@@ -106,12 +123,42 @@ export function createChart(random: Random, { password, action = '.Values.db.pas
     'chart/values.yaml': `rbac:\n  extraRules: []\n  key: ${MARKER}\ndb:\n  password: ${MARKER}\n`,
     'chart/templates/rbac.yaml': `${[ACCOUNT, role, BINDING, POD].join('\n---\n')}\n`,
     'chart/templates/secret.yaml': `${createSecret(random, `{{ ${action} }}`)}\n`,
+    'chart/templates/settings.yaml': `${createSettings('{{ quote .Values.db.password }}').join('\n---\n')}\n`,
     'live.yaml': createValues(random, password ?? pick(random, VALID_PASSWORDS)),
   }
-  const set = `db.password=${MARKER},list={${MARKER}}`
+  const set = `db.password=${MARKER},${MARKER}${pick(random, ['=', '=x', '=true'])},list={${MARKER}}`
   if (random(3) > 0) return { files, options: ['--helm', 'chart', '--values', 'live.yaml', '--set', set] }
   const configuration = `targets:\n  live: {helm: chart, values: [live.yaml], set: ["${set}"]}\n`
   return { files: { ...files, '.whichrule.yaml': configuration }, options: pick(random, [[], ['--target', 'live']]) }
+}
+
+const HELM = 'helm upgrade --install loom ./chart -n mill'
+
+/** Pipelines that pass a value of their matrix to --set. `flags` has TOKEN for that value. */
+const PIPELINES: ((flags: string, tokens: readonly string[]) => Record<string, string>)[] = [
+  (flags, tokens) => ({
+    '.github/workflows/ship.yml': `on: push
+jobs:
+  ship:
+    runs-on: ubuntu-latest
+    strategy: {matrix: {include: ${JSON.stringify(tokens.map((token, at) => ({ stage: `s${at}`, token })))}}}
+    steps:
+    - run: ${HELM} ${flags.replace('TOKEN', () => '${{ matrix.token }}')}
+`,
+  }),
+  (flags, tokens) => ({
+    '.gitlab-ci.yml': `ship:
+  parallel: {matrix: [{TOKEN: ${JSON.stringify(tokens)}}]}
+  script: ${HELM} ${flags.replace('TOKEN', () => '$TOKEN')}
+`,
+  }),
+]
+
+export function createPipeline(random: Random): SecretProject {
+  const flags = pick(random, ['--set db.password=TOKEN', '--set-string "db.password=TOKEN"', '--set=db.password=TOKEN'])
+  const tokens = ['a', 'b'].map(start => start + pick(random, [MARKER, `/${MARKER}`, `,${MARKER}=`, `,${MARKER}=x`]))
+  const chart = Object.entries(createChart(random, {}).files).filter(([name]) => name.startsWith('chart/'))
+  return { files: { ...Object.fromEntries(chart), ...pick(random, PIPELINES)(flags, tokens) }, options: [] }
 }
 
 const toItem = (object: string): string => `- ${indent(object).trimStart()}`
@@ -124,6 +171,19 @@ spec:
   values:
 ${indent(indent(`password: ${password}`))}`
 
+const createApplication = (password: string): string => `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: loom, namespace: mill}
+spec:
+  destination: {namespace: mill}
+  source:
+    chart: loom
+    helm:
+      parameters: [{name: token, value: ${MARKER}}]
+      values: "key: ${MARKER}"
+      valuesObject:
+${`password: ${password}`.replace(/^/gm, ' '.repeat(8))}`
+
 /** The ways to keep a password next to a role. */
 export const LAYOUTS = {
   documents: (random, objects, password) => ({
@@ -135,6 +195,14 @@ export const LAYOUTS = {
   },
   'inline values': (random, objects, password) => ({
     'all.yaml': shuffle(random, [...objects, createRelease(password)]).join('\n---\n'),
+  }),
+  'settings of a build': (random, objects, password) => ({
+    'kustomization.yaml': 'resources:\n- all.yaml',
+    'all.yaml': shuffle(random, [
+      ...objects,
+      ...createSettings(MARKER),
+      pick(random, [createRelease, createApplication])(password),
+    ]).join('\n---\n'),
   }),
   generator(random, objects, password) {
     const generator = `secretGenerator:\n- name: loom\n  literals:\n  - ${password.replaceAll('\n', '\n  ')}`
@@ -151,5 +219,5 @@ export function createManifests(random: Random, layout: keyof typeof LAYOUTS, pa
   const texts = LAYOUTS[layout](random, objects, password ?? pick(random, VALID_PASSWORDS))
   const files = Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, encode(random, text)]))
   const named = Object.keys(files).flatMap(name => ['-f', name])
-  return { files, options: pick(random, [[], named, layout === 'generator' ? ['-k', '.'] : named]) }
+  return { files, options: pick(random, [[], named, 'kustomization.yaml' in files ? ['-k', '.'] : named]) }
 }

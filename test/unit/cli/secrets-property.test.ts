@@ -9,6 +9,7 @@ import {
   BROKEN_PASSWORDS,
   createChart,
   createManifests,
+  createPipeline,
   FAILING_ACTIONS,
   LAYOUTS,
   MARKER,
@@ -61,10 +62,9 @@ function createRepository(files: SecretProject['files']): string {
   return folder
 }
 
-/** Removes what may have the marker: the lines of a values file that a fix edits, and the pod's variable that `served` prints. */
+/** Removes what may have the marker: the lines of a values file that a fix edits. */
 function withoutIntendedLines(command: readonly string[], stdout: string): string {
-  if (command.includes('--fix') && stdout.includes('+++ b/live.yaml')) return stdout.replace(/^[-+].*/gm, '')
-  return command.includes('served') ? stdout.replace(/name: PASSWORD\n.*/, '') : stdout
+  return command.includes('--fix') && stdout.includes('+++ b/live.yaml') ? stdout.replace(/^[-+].*/gm, '') : stdout
 }
 
 async function assertNoMarker({ files, options }: SecretProject): Promise<void> {
@@ -114,6 +114,11 @@ const VALID_PROJECTS: [name: string, create: (random: Random) => SecretProject][
 test.each(VALID_PROJECTS)('no output repeats a password: %s', async (_, create) => {
   const random = randomFrom(seed)
   for (let run = 0; run < runsOf(20); run++) await assertNoMarker(create(random))
+})
+
+test('no output repeats a password: a matrix', async () => {
+  const random = randomFrom(seed)
+  for (let run = 0; run < runsOf(20); run++) await assertNoMarker(createPipeline(random))
 })
 
 test.each(VALID_PROJECTS)('each patch applies with the flag that it names: %s', async (_, create) => {

@@ -14,7 +14,7 @@ import {
   parseNamespaceOption,
   requireSingleVersion,
 } from '../arguments/options.ts'
-import { formatServedYaml } from '../formats/served.ts'
+import { formatServedYaml, hideSettings } from '../formats/served.ts'
 import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { reportGaps, targetsOfGroup } from '../input/gaps.ts'
@@ -34,6 +34,10 @@ import type { Terminal } from '../terminal/terminal.ts'
 
 const OPTIONS = {
   ...formatOption(['yaml']),
+  'show-values': {
+    description:
+      "Also print the fields that can have a password: a ConfigMap's data, env, command, args, and Helm values in the objects of Flux and Argo CD. A Secret's data is never printed.",
+  },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
 } as const
@@ -82,7 +86,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
         )
   let printedCount = 0
   for (const { served: servedObjects, rejections } of results) {
-    for (const object of servedObjects)
+    for (const object of values['show-values'] ? servedObjects : servedObjects.map(hideSettings))
       await terminal.out((printedCount++ > 0 ? '---\n' : '') + formatServedYaml(object))
     for (const { uri, range, message } of rejections)
       terminal.err(`${uri}:${range.start.line + 1}:${range.start.character + 1}: ${message}`)

@@ -14,8 +14,7 @@ import {
   formatSideEffectsComment,
 } from '../../output/edit-comments.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import { hasConfidentialPart } from './confidential.ts'
-import { type FileChange, formatPatch } from './patch.ts'
+import { type FileChange, formatPatch, toJsonEdit } from './patch.ts'
 
 export const ALLOW_FORMATS = ['text', 'json'] as const
 
@@ -52,16 +51,11 @@ export function formatAllowance(
     .join('\n')
 }
 
-/** Formats the result as JSON. Each edit has a patch, because a file with a Secret or Helm values has no `text`. */
 export function formatAllowanceJson(
   allowance: Allowance,
   listChanges: (edit: AllowEdit) => FileChange[],
   { cwd }: Terminal,
 ): string {
-  const edits = allowance.edits.map(edit => ({
-    ...edit,
-    files: edit.files.map(file => (hasConfidentialPart(file) ? { uri: file.uri } : file)),
-    patch: formatPatch(listChanges(edit), { cwd, color: false }),
-  }))
+  const edits = allowance.edits.map(edit => ({ ...edit, ...toJsonEdit(listChanges(edit), cwd) }))
   return `${JSON.stringify({ ...allowance, edits })}\n`
 }

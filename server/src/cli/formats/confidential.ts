@@ -1,7 +1,6 @@
 /** Finds the parts of a file that output must not quote, because it ends up in CI logs: Secrets and Helm values. */
 
 import type { Fix, Problem } from '../../api/problem.ts'
-import type { SourceText } from '../../api/text.ts'
 import { fileNameOfPath, isChartFile, isGoFile, isKustomization } from '../../base/file-names.ts'
 import { memoize } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
@@ -37,9 +36,6 @@ function isManifest({ root, text }: YamlDocument): boolean {
   const manifestKeys = keys.filter(key => MANIFEST_KEYS.includes(key))
   return (keys.includes('apiVersion') && keys.includes('kind')) || manifestKeys.length > keys.length / 2
 }
-
-export const hasConfidentialPart = ({ uri, text }: SourceText): boolean =>
-  parseStream(text).documents.some(({ document }) => document.root !== undefined && isConfidential(uri, document))
 
 /** Creates a test for the 0-based lines of files. `texts` maps URIs to file contents. */
 export function createConfidentialLineTest(texts: ReadonlyMap<string, string>): (uri: string, line: number) => boolean {

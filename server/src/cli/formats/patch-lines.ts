@@ -5,11 +5,13 @@ import { isGoFile } from '../../base/file-names.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import type { Item, MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { listMappings } from '../../yaml/walk.ts'
 import { isConfidential } from './confidential.ts'
+import { type Field, isSetting, kindOfFields, mentionsSetting } from './settings.ts'
 
 /** A document, or an item of a List. It reaches to the start of the next part. */
 interface Part {
@@ -102,29 +104,37 @@ function createSpanTest(spans: readonly Span[]): (first: number, last: number) =
   }
 }
 
-/** The fields in which a container gets passwords and tokens, and kubectl's copy of the whole object. */
-const SETTING_KEYS = ['env', 'command', 'args', 'httpHeaders', 'kubectl.kubernetes.io/last-applied-configuration']
-
-const SETTING_POINTER = /\/(?:env|command|args|httpHeaders)(?:\/|$)/
-
-/** Lists the settings of containers, also in a JSON patch. kube-apiserver's flags are left out, because they are checked and edited. */
+/** Lists the values of the fields that `isSetting` names. Aliases are followed, and each node is visited once. */
 function listSettingSpans({ document, offset }: StreamDocument): Span[] {
-  return listMappings(document.root)
-    .flatMap(mapping => {
-      const isSettingPatch = SETTING_POINTER.test(createReader(mapping, []).text('path'))
-      return [...SETTING_KEYS, ...(isSettingPatch ? ['value'] : [])].flatMap(key => {
-        const node = nodeAt(mapping, [key])
-        return node && isSetting(key, node) ? node : []
-      })
-    })
-    .map(({ start, end }) => ({ start: offset + start, end: offset + end }))
+  const settings: Node[] = []
+  const places = new Map([[deref(document.root), { parentKey: '', kind: '' }]])
+  const add = (child: Node, place: Pick<Field, 'parentKey' | 'kind'>) => {
+    if (!places.has(deref(child))) places.set(deref(child), place)
+  }
+  for (const [node, place] of places) {
+    if (node?.type === 'sequence') for (const { value } of node.items) add(value, place)
+    if (node?.type !== 'mapping') continue
+    const reader = createReader(node, [])
+    const kind = kindOfFields(reader.text('kind'), place.kind)
+    for (const { key, value } of fieldsOf(node).all) {
+      const field = { ...place, key, kind, pointer: reader.text('path'), isScalar: deref(value)?.type === 'scalar' }
+      if (isSetting(field)) settings.push(...listUncheckedParts(deref(value) ?? value, field))
+      add(value, { parentKey: key, kind })
+    }
+    // The value of a repeated key is not a field, but it is in the file.
+    for (const { value } of node.entries) add(value, { parentKey: '', kind })
+  }
+  return settings.map(({ start, end }) => ({ start: offset + start, end: offset + end }))
 }
 
-function isSetting(key: string, node: Node): boolean {
-  // "env" is also a common label.
-  if (key === 'env') return node.type !== 'scalar'
+/** kube-apiserver's flags, inline patches and the objects in a ConfigMap are checked and edited, so a diff needs their lines. */
+function listUncheckedParts(node: Node, { key, kind }: Field): Node[] {
+  if (key === 'patch' && node.type === 'scalar' && !mentionsSetting(node.text)) return []
   const isAuditFlag = ({ value }: Item) => value.type === 'scalar' && value.text.startsWith('--audit-')
-  return node.type !== 'sequence' || !node.items.some(isAuditFlag)
+  if (node.type === 'sequence' && node.items.some(isAuditFlag)) return []
+  if (node.type !== 'mapping' || kind !== 'ConfigMap') return [node]
+  const isObject = (value: Node) => value.type === 'scalar' && /^apiVersion:/m.test(value.text)
+  return node.entries.map(({ value }) => value).filter(value => !isObject(value))
 }
 
 function listParts(uri: string, { document, offset }: StreamDocument): Part[] {

@@ -47,6 +47,12 @@ export function formatPatch(changes: readonly FileChange[], { cwd, color }: Pick
   return (needsFlag ? formatCommentLine(NEEDS_FLAG) : '') + patch
 }
 
+/** The fields of an edit in JSON. They never have a file's text, because its other lines can have a password. */
+export const toJsonEdit = (changes: readonly FileChange[], cwd: string) => ({
+  files: changes.map(({ file }) => ({ uri: file.uri })),
+  patch: formatPatch(changes, { cwd, color: false }),
+})
+
 function formatFilePatch(file: TextFile, hunks: StructuredPatchHunk[], cwd: string): string {
   const name = file.path === undefined ? file.uri : withForwardSlashes(relative(cwd, file.path))
   const names = { oldFileName: file.isNew ? '/dev/null' : `a/${name}`, newFileName: `b/${name}` }

@@ -19,9 +19,8 @@ import {
 import type { View } from '../check/report.ts'
 import { createPaint } from '../terminal/color.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import { hasConfidentialPart } from './confidential.ts'
 import { formatJsonOutput } from './json.ts'
-import { type FileChange, formatPatch } from './patch.ts'
+import { type FileChange, formatPatch, toJsonEdit } from './patch.ts'
 
 const RESULTS = { used: 'match', unused: 'no-match', 'not known': 'depends' } as const
 
@@ -91,12 +90,7 @@ export function formatPruningText(
     .join('\n')
 }
 
-/** The edit also has a patch, because a file with a Secret or Helm values has no `text`. */
 export function formatUsageJson(usage: Usage, changes: readonly FileChange[], terminal: Terminal & View): string {
-  const pruning = usage.pruning && {
-    ...usage.pruning,
-    files: usage.pruning.files.map(file => (hasConfidentialPart(file) ? { uri: file.uri } : file)),
-    patch: formatPatch(changes, { cwd: terminal.cwd, color: false }),
-  }
+  const pruning = usage.pruning && { ...usage.pruning, ...toJsonEdit(changes, terminal.cwd) }
   return formatJsonOutput({ ...usage, pruning }, terminal)
 }

@@ -63,8 +63,16 @@ export function parseSetArgument(text: string, isString: boolean): Assignment[] 
   return assignments
 }
 
-/** Shows a --set argument with only its keys and booleans, because any other value can be a secret: "db.password=…". */
-export const maskSetArgument = (text: string): string =>
-  parseSetArgument(text, false)
-    ?.map(({ key, value }) => `${key}=${typeof value === 'boolean' ? value : '…'}`)
-    .join(',') ?? '…'
+/**
+ * Shows a --set argument with only its keys and booleans, because any other value can be a secret: "db.password=…".
+ * A comma after such a value can be a part of it, so the later keys are hidden too.
+ */
+export function maskSetArgument(text: string): string {
+  const assignments = parseSetArgument(text, false) ?? []
+  const firstText = assignments.findIndex(({ value }) => typeof value !== 'boolean')
+  const parts = assignments.map(({ key, value }, index) => {
+    const isKeyShown = firstText < 0 || index <= firstText
+    return isKeyShown ? `${key}=${typeof value === 'boolean' ? value : '…'}` : '…'
+  })
+  return parts.filter((part, index) => part !== '…' || parts[index - 1] !== '…').join(',') || '…'
+}

@@ -16,7 +16,8 @@ import { readSetKeys } from './set-flags.ts'
 import { Budget, type Choices, type Split, Symbols } from './symbols.ts'
 
 interface Variant {
-  labels: readonly { text: string; isKept: boolean }[]
+  /** `safeText` is set if `text` is from a value of --set. */
+  labels: readonly { text: string; safeText?: string | undefined; isKept: boolean }[]
   releases: InstalledRelease[]
   run: Run
 }
@@ -135,7 +136,11 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
         symbols.budget.nest(() =>
           visit({ ...choices, ...option.choices }, [
             ...labels,
-            { text: option.suffix, isKept: split.isEager === true },
+            {
+              text: option.suffix,
+              safeText: split.isForSet ? option.safeSuffix : undefined,
+              isKept: split.isEager === true,
+            },
           ]),
         )
       return
@@ -162,6 +167,17 @@ const joinByTitle = (parts: readonly Unknown[]): Unknown[] =>
     text: [...new Set(same.map(({ text }) => text))].join('\n'),
   }))
 
+/** Whether answers print a word anyway, because a release has it in a name or a path. */
+function isShownByReleases(word: string, releases: readonly InstalledRelease[]): boolean {
+  const texts = releases.flatMap(({ chart, name, namespace, context, values }) => [
+    ...[name, namespace, context],
+    ...(chart.type === 'remote' ? [chart.name, chart.version] : []),
+    ...(chart.type === 'local' ? [chart.folder] : []),
+    ...values.map(layer => ('file' in layer ? layer.file.path : undefined)),
+  ])
+  return texts.some(text => text?.includes(word))
+}
+
 function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile): Installation[] {
   const counts = new Map<string, number>()
   const fileCounts = groupBy(
@@ -169,7 +185,9 @@ function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile
     release => release.editableFile,
   )
   return variants.map(({ labels, releases, run }) => {
-    const texts = labels.filter(({ isKept }) => isKept || variants.length > 1).map(({ text }) => text)
+    const texts = labels
+      .filter(({ isKept }) => isKept || variants.length > 1)
+      .map(({ text, safeText }) => (safeText === undefined || isShownByReleases(text, releases) ? text : safeText))
     const named = [...new Set(texts.filter(text => !/^(?:then|else|true)$/.test(text)))]
     const ownFile = releases.find(
       ({ editableFile }) => editableFile && fileCounts.get(editableFile)?.length === 1,

@@ -4,7 +4,7 @@ import { once } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { childAt, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
-import { combineAxes, type Row, readMatrixValue } from './matrix.ts'
+import { combineAxes, type Matrix, type Row, readMatrixValue } from './matrix.ts'
 import { translateStep } from './other-languages.ts'
 import { toAbsolute } from './paths.ts'
 import type { Job, Run } from './programs.ts'
@@ -20,7 +20,7 @@ const POWERSHELL_SYNTAX = / `\r?$|\$env:|\s\.\\\w/m
 interface Context {
   root: Node | undefined
   job: Node | undefined
-  rows: readonly Row[]
+  matrix: Matrix
   scope: Scope
 }
 
@@ -55,7 +55,7 @@ function listRows(matrix: Node | undefined): Row[] {
   ]
 }
 
-function evaluateOperand(expression: string, { root, rows, scope }: Context): string {
+function evaluateOperand(expression: string, { root, matrix, scope }: Context): string {
   const { symbols } = scope
   const literal = /^'([^']*)'$|^(true|false|\d+)$/.exec(expression)
   if (literal) return literal[1] ?? literal[2] ?? ''
@@ -64,7 +64,7 @@ function evaluateOperand(expression: string, { root, rows, scope }: Context): st
   const [, context, name = ''] = /^(?:github\.event\.(?=inputs))?(\w+)\.(.*)$/.exec(expression) ?? []
   if (expression === 'github.workspace') return ROOT
   if (context === 'env') return scope.get(`step.${name}`) ?? scope.get(EXPORTED + name) ?? symbols.variable(name)
-  if (context === 'matrix') return readMatrixValue(rows, name, title, symbols)
+  if (context === 'matrix') return readMatrixValue(matrix, name, title, symbols)
   if (context !== 'inputs') return symbols.create({ key: expression, title })
   const triggers = childAt(root, 'on') ?? childAt(root, 'true')
   const [fallback] = listJobEntries(triggers).flatMap(
@@ -137,10 +137,17 @@ function runStep(step: Node, file: ChartFile, context: Context, run: Run): true 
   return true
 }
 
-function runJob(job: Node | undefined, rows: readonly Row[], file: ChartFile, run: Run): void {
+function readMatrix(job: Node | undefined): Matrix {
+  const labels = [childAt(job, 'name'), childAt(job, 'environment'), childAt(job, 'environment', 'name')]
+  const text = labels.map(scalarTextOf).join(' ')
+  const names = new Set(Array.from(text.matchAll(/\{\{\s*matrix\.([\w.-]+)\s*\}\}/g), ([, name]) => name))
+  return { rows: listRows(childAt(job, 'strategy', 'matrix')), isLabel: name => names.has(name) }
+}
+
+function runJob(job: Node | undefined, matrix: Matrix, file: ChartFile, run: Run): void {
   const { root } = parseJobFile(file)
   const scope = new Scope(run.symbols)
-  const context = { root, job, rows, scope }
+  const context = { root, job, matrix, scope }
   scope.set('GITHUB_WORKSPACE', ROOT)
   for (const [name, node] of [root, job].flatMap(owner => listJobEntries(childAt(owner, 'env')))) {
     const value = expand(scalarTextOf(node) ?? '', context)
@@ -153,7 +160,7 @@ function runJob(job: Node | undefined, rows: readonly Row[], file: ChartFile, ru
 
 export function listGitHubJobs(file: ChartFile): Job[] {
   return listJobEntries(childAt(parseJobFile(file).root, 'jobs')).map(([name, job]) => {
-    const rows = once(() => listRows(childAt(job, 'strategy', 'matrix')))
-    return { name: `${file.path}@${name}`, evaluate: run => runJob(job, rows(), file, run) }
+    const matrix = once(() => readMatrix(job))
+    return { name: `${file.path}@${name}`, evaluate: run => runJob(job, matrix(), file, run) }
   })
 }

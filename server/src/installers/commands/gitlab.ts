@@ -90,14 +90,17 @@ function createScope(layers: readonly Layer[], roots: readonly Layer[], run: Run
   const variables = listVariables([...roots, ...layers])
   for (const [name, layer] of variables) declared.set(name, layer.condition ? undefined : layer)
   const environment = listAt(layers, 'environment').at(-1)
-  declared.set('CI_ENVIRONMENT_NAME', environment && (listAt([environment], 'name')[0] ?? environment))
+  const environmentName = environment && (listAt([environment], 'name')[0] ?? environment)
+  declared.set('CI_ENVIRONMENT_NAME', environmentName)
   // Which rule applies is unknown, and so are the variables that rules set.
   const rules = [...listAt(roots, 'workflow', 'rules').slice(-1), ...listAt(layers, 'rules').slice(-1)]
   const ofRules = listVariables(rules.flatMap(layer => listItems(layer.node).map(node => ({ ...layer, node }))))
   for (const [name] of ofRules) declared.delete(name)
   const rows = listRows(childAt(listAt(layers, 'parallel').at(-1)?.node, 'matrix'))
+  const labels = new Set(scalarTextOf(environmentName?.node)?.match(/(?<=\$\{?)\w+/g))
+  const matrix = { rows, isLabel: (name: string) => labels.has(name) }
   for (const name of new Set(rows.flatMap(row => [...row.keys()])))
-    declared.set(name, readMatrixValue(rows, name, `$${name}`, symbols))
+    declared.set(name, readMatrixValue(matrix, name, `$${name}`, symbols))
   for (const [name, layer] of [...variables, ...ofRules]) {
     if (declared.get(name) !== undefined) continue
     const text = `${name}=${symbols.describe(expandVariable(name, layer, declared, run))}`

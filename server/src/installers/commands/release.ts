@@ -140,7 +140,9 @@ export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: S
     .filter(flag => /^(?:set.*|)$/.test(flag.name))
     .flatMap(({ value }) => symbols.list(value))
     .find(value => value.split?.isEager)
-  const branches = splitByBranches([...files, chartWord, namespace, name, call.folder], symbols) ?? eager?.split
+  const branches =
+    splitByBranches([...files, chartWord, namespace, name, call.folder], symbols) ??
+    (eager?.split && { ...eager.split, isForSet: true })
   const given = {
     chart: symbols.withDefaults(chartWord),
     repository: readFlag('repo'),

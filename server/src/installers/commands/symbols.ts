@@ -9,11 +9,20 @@ import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
 /** Values of variables and arms of branches that one evaluation assumes. */
 export type Choices = Readonly<Record<string, string>>
 
+export interface SplitOption {
+  /** It identifies the installation, as in deploy.sh@prod. It is the chosen value, or "then" or "else". */
+  suffix: string
+  /** It replaces `suffix` if the chosen value may be secret. */
+  safeSuffix?: string | undefined
+  choices: Choices
+}
+
 /** The ways to decide something unknown. An exhaustive split, such as a matrix, is made wherever its value is used. */
 export interface Split {
-  /** A suffix identifies the installation, as in deploy.sh@prod. It is the chosen value, or "then" or "else". */
-  options: readonly { suffix: string; choices: Choices }[]
+  options: readonly SplitOption[]
   isEager?: boolean | undefined
+  /** True if the value is needed for --set, so that it may be secret. */
+  isForSet?: boolean | undefined
 }
 
 export interface UnknownValue {
