@@ -36,6 +36,8 @@ export interface Installation {
   releases: readonly InstalledRelease[]
   /** The objects that it applies without a chart. */
   manifests?: readonly InstalledManifest[] | undefined
+  /** Terraform's blocks for `releases` and `manifests`, and those that are turned off. */
+  declarations?: readonly DeclaredResource[] | undefined
   /** True if its charts are not used with their default values too, as a chart that a script installs often is. */
   replacesDefaults?: boolean | undefined
   /** True for a module that only examples and tests call. Its users set its values, so its charts also stay targets of their own. */
@@ -83,6 +85,18 @@ export interface InstalledManifest {
   content: { file: ChartFile } | { text: string; originOf(offset: number): Origin }
   /** Set if it has a placeholder. With `affectsAllObjects`, it may not be applied at all. */
   unknown?: Unknown | undefined
+}
+
+export interface DeclaredResource {
+  /** The module's folder and the block's labels. */
+  id: string
+  /** "module.web.kubernetes_role.reader", without the keys of instances. */
+  address: string
+  origin: Origin
+  /** The block without its labels, comments and layout. */
+  definition: string
+  /** If it has no instance, what one would apply. */
+  disabled: InstalledManifest | { releaseFingerprint: string } | undefined
 }
 
 export type ChartReference =

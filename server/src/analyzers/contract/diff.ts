@@ -1,5 +1,6 @@
 import type { AuditChange, AuditFlagChange, ConnectionChange, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
+import type { AccountUse } from '../../cluster/account-use.ts'
 import type { Cause, ObjectChanges, Version, Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Path } from '../../yaml/path.ts'
@@ -10,10 +11,14 @@ export interface Compared extends Versions<{ objects: readonly KubernetesObject[
   changes: ObjectChanges
   /** The requests that the change is meant to allow. The access that they need is omitted from the diff. */
   except: readonly Request[]
-  /** Whether the rest of the change shows that such pods probably do not exist after it. */
-  areRemoved?: ((pods: UnseenPods) => boolean) | undefined
+  /** Returns the version that probably lacks such pods, because the rest of the change adds or removes them. */
+  findVersionWithout?: ((pods: UnseenPods) => Version | undefined) | undefined
+  /** For an account whose name has a placeholder, returns the name that it has if the installer's variables are not set. */
+  findDefaultAccount?: ((use: AccountUse) => string | undefined) | undefined
   /** For objects that are compared one at a time: all such objects of the diff, and all objects of the changed files. */
   listRelatedObjects?: ((version: Version) => readonly KubernetesObject[]) | undefined
+  /** For the same objects: all objects of their analyzer, also in unchanged files. */
+  listAllObjects?: ((version: Version) => readonly KubernetesObject[]) | undefined
 }
 
 /** Pods that no file shows, as a policy's selector describes them. */

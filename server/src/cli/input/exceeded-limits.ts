@@ -32,8 +32,10 @@ export function failAtExceededLimits(
 
 const RULES_FOR_LIMITS: ReadonlySet<string> = new Set(['yaml/too-large', 'yaml/too-many-problems'])
 
-/** Makes the command exit with 2 if an object was too large for a full check. */
+/** Makes the command exit with 2 if an object was too large for a full check, or its template cannot be run. */
 export function failAtPartlyCheckedObjects(problems: readonly Problem[], terminal: Terminal): void {
-  const problem = problems.find(({ rule }) => RULES_FOR_LIMITS.has(rule))
+  const problem = problems.find(
+    ({ rule, severity }) => RULES_FOR_LIMITS.has(rule) || (rule === 'helm/unknown-function' && severity === 'error'),
+  )
   if (problem) terminal.fail(`${problem.uri}:${problem.range.start.line + 1}: ${problem.message}`)
 }

@@ -21,7 +21,6 @@ import { fileOfText } from '../../workspace/files/source-file.ts'
 import type { Cluster } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
-import type { Mistake } from '../../workspace/target-selection/admitted.ts'
 import type { TargetSelection } from '../../workspace/target-selection/clusters.ts'
 import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import { addTarget, type JoinedTargets, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
@@ -38,9 +37,10 @@ import {
   type Question,
   questionAfterEdits,
 } from './question.ts'
+import { findDenialOnceFixed, type MistakeScope } from './quick-fixes.ts'
 
 /** The cluster in which a question is evaluated, with the information needed to place edits in it. */
-export interface EditScope {
+export interface EditScope extends MistakeScope {
   candidate: JoinedTargets
   /** The namespace for objects that do not specify a namespace. */
   namespace: string
@@ -61,10 +61,6 @@ export interface EditScope {
   findDenial(): Denial | undefined
   /** Like `findDenial`, for other requests of the same sender. */
   findDenialOf(request: Request): Denial | undefined
-  /** Like `findDenial`, if these mistakes were fixed. */
-  findDenialWithout(fixed: readonly Mistake[]): Denial | undefined
-  /** The errors in policies, roles and bindings. */
-  listMistakes(): readonly Mistake[]
 }
 
 /** A question, with the result of its target selection. */
@@ -102,7 +98,12 @@ function toEditScope(
   const findDenialIn = (cluster: Cluster) => askForDenial(cluster.appliedTo(namespace), question, options, snapshot)
   const accounts = listParticipants(question.requests[0]).filter(({ type }) => type === 'account')
   const canEditFiles = !selection.isEmpty && accounts.every(account => isAccountOf(candidate, account))
+  const mistakes: MistakeScope = {
+    findDenialWithout: fixed => findDenialIn(context.admittedIn(candidate).without(fixed)),
+    listMistakes: () => context.admittedIn(candidate).mistakes,
+  }
   return {
+    ...mistakes,
     candidate,
     namespace,
     selected: selection.selected,
@@ -110,7 +111,9 @@ function toEditScope(
     areAllAlternativesDenied: () => hasAlternatives && selection.likeliest.every(isDeniedIn),
     canEditFiles,
     failedBuild: findFailedBuild([...candidate.targets, ...(canEditFiles ? [] : selection.failed)], question),
-    findDenial: () => findDenialIn(context.admittedIn(candidate).accepted),
+    findDenial: () =>
+      findDenialIn(context.admittedIn(candidate).accepted) ??
+      ('from' in question.requests[0] ? findDenialOnceFixed(mistakes) : undefined),
     findDenialOf: request =>
       askForDenial(
         context.admittedIn(candidate).accepted.appliedTo(namespace),
@@ -118,8 +121,6 @@ function toEditScope(
         options,
         snapshot,
       ),
-    findDenialWithout: fixed => findDenialIn(context.admittedIn(candidate).without(fixed)),
-    listMistakes: () => context.admittedIn(candidate).mistakes,
   }
 }
 

@@ -4,6 +4,7 @@ import { isGoFile, isGoSource } from '../../base/file-names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { isIgnoredInRepository } from '../../workspace/dependents/configurations.ts'
+import { isNamedByScript } from '../../workspace/files/named-by-script.ts'
 import { isInsideFolder, joinPath, listAncestorFolders, resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -25,13 +26,32 @@ const CONTENT_LINE = /^(?!---)[ \t]*[^#\s]/m
 /** Whether a file says that it is generated. Only the comments at its top are about the whole file. */
 export function isMarkedAsGenerated(uri: string, snapshot: Snapshot): boolean {
   const text = snapshot.files.get(uri)?.text() ?? ''
-  const topComments = text.slice(0, CONTENT_LINE.exec(text)?.index)
-  if (GENERATED_LINE.test(text) || GENERATED_COMMENT.test(topComments) || isVendored(uri, snapshot)) return true
-  // Without its chart, such output is usually maintained by hand.
-  const template = HELM_SOURCE.exec(topComments)?.[1]
+  return (
+    GENERATED_LINE.test(text) || GENERATED_COMMENT.test(readTopComments(text)) || isInGeneratedFolder(uri, snapshot)
+  )
+}
+
+const readTopComments = (text: string): string => text.slice(0, CONTENT_LINE.exec(text)?.index)
+
+const isInGeneratedFolder = (uri: string, snapshot: Snapshot): boolean =>
+  isVendored(uri, snapshot) || isOutputOfChart(uri, snapshot)
+
+/** Without its chart, such output is usually maintained by hand. */
+function isOutputOfChart(uri: string, snapshot: Snapshot): boolean {
+  const template = HELM_SOURCE.exec(readTopComments(snapshot.files.get(uri)?.text() ?? ''))?.[1]
   if (template === undefined) return false
   const files = [...snapshot.files.values(), ...(snapshot.settings.findWorkTree?.(uri)?.scan().files ?? [])]
   return files.some(({ path }) => `/${path}`.endsWith(`/${template}`))
+}
+
+/**
+ * Whether a new file next to a generated one lasts, and is applied with it. A script that names the generated file
+ * applies or publishes it alone.
+ */
+export function canHaveFileBeside(uri: string, snapshot: Snapshot): boolean {
+  const workTree = snapshot.settings.findWorkTree?.(uri)
+  const name = workTree?.nameOf(uri)
+  return !isInGeneratedFolder(uri, snapshot) && !(workTree && name !== undefined && isNamedByScript(name, workTree))
 }
 
 /** `vendir sync` replaces each folder that a vendir.yml lists, unless it is `manual`. */

@@ -10,10 +10,10 @@ import type { Task } from '../../base/task.ts'
 import { type Gap, mistakeOf } from '../../cluster/gap.ts'
 import type { WrittenSpan } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
+import { type Absence, findAbsence } from '../../workspace/files/absence.ts'
 import { mayHaveDeployer } from '../../workspace/files/deployers.ts'
 import { formatFolderTitle, resolvePath } from '../../workspace/files/paths.ts'
-import { findAbsence } from '../../workspace/files/work-tree.ts'
-import { findTestFolder } from '../../workspace/project/test-data.ts'
+import { findTestFolder, isInstallerOfTest } from '../../workspace/project/test-data.ts'
 import type { Targets } from '../../workspace/snapshot/find-targets.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { CheckSettings } from './check-settings.ts'
@@ -61,13 +61,27 @@ function locateFailure(gap: Gap): WrittenSpan | undefined {
   return cause.type === 'failure' && cause.isInvalidKustomization ? mistakeOf(gap)?.source : undefined
 }
 
-/** Returns undefined for a patch file that may exist, or that a script probably creates. */
+const REASONS: Partial<Record<Absence, string>> = {
+  missing: 'does not exist',
+  'no kustomization': 'is a folder without a kustomization.yaml',
+}
+
+/** A sample often lists a file that its reader adds. The scaffold of operator-sdk lists one that "make bundle" writes. */
+const isLeftToUser = (path: string, listedAt: WrittenSpan | undefined, settings: Snapshot['settings']): boolean =>
+  path.endsWith('.clusterserviceversion.yaml') || isInstallerOfTest(resolvePath(listedAt?.object.uri ?? ''), settings)
+
+/** Returns undefined for a path that may exist, or that a script probably creates. */
 function describeFailure(gap: Gap, { nameOf, settings }: Snapshot): string | undefined {
   const { cause } = gap
   if (cause.type === 'rejected')
     return `kustomize cannot build ${titleOfTarget(nameOf(cause.folder))}: ${cause.mistake}.`
   if (cause.type !== 'missing') return `kustomize cannot read this file: ${mistakeOf(gap)?.description}.`
-  return findAbsence(cause.path, settings) === 'missing'
-    ? `kustomize cannot read the patch ${formatFolderTitle(cause.path)}: the file does not exist.`
-    : undefined
+  if (!cause.isPatch && isLeftToUser(cause.path, cause.listedAt, settings)) return undefined
+  const absence = findAbsence(cause.path, settings)
+  const reason = absence && REASONS[absence]
+  const title = formatFolderTitle(cause.path)
+  if (reason === undefined) return undefined
+  return cause.isPatch
+    ? `kustomize cannot read the patch ${title}: the file does not exist.`
+    : `kustomize cannot include ${title}: it ${reason}.`
 }

@@ -53,9 +53,15 @@ export function* findUndecidedStatementsInDiff(
 export function describeUndecidedLines(statements: readonly UndecidedStatement[], { nameOf }: Snapshot): NotCompared[] {
   return distinctBy(statements, ({ placed }) => placed.file.path).map(({ placed, offset, why, ...fields }) => {
     const name = `${nameOf(placed.file.path)}:${findFirstLine({ placed, offset })}`
-    return { ...fields, reason: `${name}, which ${REASONS[why]}`, sharedCause: { id: REASONS[why], name } }
+    return { ...fields, ...describeUncomparedLine(name, why) }
   })
 }
+
+/** `name` is FILE:LINE. */
+export const describeUncomparedLine = (name: string, why: keyof typeof REASONS) => ({
+  reason: `${name}, which ${REASONS[why]}`,
+  sharedCause: { id: REASONS[why], name },
+})
 
 /** Returns the 1-based line. A template's text node starts with the preceding line break, which is skipped. */
 function findFirstLine({ placed: { file, statement }, offset = statement.start }: PolicyLine): number {

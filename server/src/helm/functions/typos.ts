@@ -11,6 +11,8 @@ const OF_TEMPLATES = 'and or include tpl required fail else range define templat
 
 const NAMES: ReadonlySet<string> = new Set([...FUNCTIONS.keys(), ...OF_TEMPLATES.split(' ')])
 
+export const isKnownFunction = (name: string): boolean => NAMES.has(name)
+
 /**
  * Returns the function that a name misspells: "quote" for "qoute". A newer Helm can have more functions, so only a name that
  * is one edit away counts.

@@ -51,6 +51,8 @@ function toLayer(flag: Flag, origin: Origin): ValuesLayer | undefined {
 export function readSetFlag(flag: Flag, origin: Origin, symbols: Symbols): ValuesLayer | Unknown {
   const { name, value, addedBy } = flag
   const layer = addedBy === undefined ? toLayer(flag, origin) : undefined
+  const byDefault = symbols.withDefaults(value)
+  if (layer && byDefault !== value) return { ...layer, withDefaults: toLayer({ ...flag, value: byDefault }, origin) }
   if (layer) return layer
   const source = addedBy ?? (isKnown(value) ? '' : value)
   return {

@@ -11,7 +11,7 @@ import { exploreOutcomes, formatKeys, listDifferences, listOpenMaps } from '../o
 import type { ValuesSource } from '../values-sources.ts'
 import { isAbort } from './functions.ts'
 import { readInput, renderFile, type Scope } from './render.ts'
-import { dropDefaults, hasSecretReference } from './unknown-values.ts'
+import { applyDefaults, containsDefault, dropDefaults, hasSecretReference } from './unknown-values.ts'
 import { findValuesFiles, isTemplateFile } from './values-files.ts'
 import { asDict, itemsAt, readChartValuesFile, textAt, textOf, toLayer } from './yaml-values.ts'
 
@@ -53,7 +53,7 @@ function readFile(scope: Scope, file: ChartFile, data: Dict, isSecret: boolean):
 }
 
 /** helmfile does not escape backslashes, so that a name can have "\.". */
-const escapeArgument = (text: string): string => dropDefaults(text).replace(/[{},]/g, '\\$&')
+const escapeArgument = (text: string, readText = dropDefaults): string => readText(text).replace(/[{},]/g, '\\$&')
 
 function readSetFile(scope: Scope, path: string): string {
   const file = scope.lookup.fileAt(scope.lookup.join(scope.folder, path))
@@ -67,7 +67,10 @@ function readSet(scope: Scope, item: Item, isString: boolean): ValuesSource {
   const assign = (text: string, isText = isString) => ({
     layer: { set: `${escapeArgument(name)}=${text}`, isString: isText },
   })
-  if (value !== '') return assign(escapeArgument(value))
+  if (value !== '') {
+    const withDefaults = containsDefault(value) ? assign(escapeArgument(value, applyDefaults)).layer : undefined
+    return { layer: { ...assign(escapeArgument(value)).layer, withDefaults } }
+  }
   if (file !== '') return assign(readSetFile(scope, file), true)
   if (hasPlaceholder(textAt(entry, 'values')) && !Array.isArray(entry.get('values')?.value)) return assign(PLACEHOLDER)
   const list = itemsAt(entry, 'values').map(element => escapeArgument(textOf(element)))

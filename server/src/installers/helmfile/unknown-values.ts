@@ -38,8 +38,13 @@ export const maskSecretReference = (text: string): string => (hasSecretReference
 export const isWhollyUnknown = (value: Value | undefined): boolean =>
   typeof value === 'string' && dropDefaults(value) === PLACEHOLDER
 
-export function containsUnknown(value: Value): boolean {
+function containsText(value: Value, test: (text: string) => boolean): boolean {
   spendSteps(1)
-  if (isDict(value) || isList(value)) return [...value.values()].some(item => containsUnknown(item.value))
-  return typeof value === 'string' && hasPlaceholder(value)
+  if (isDict(value) || isList(value)) return [...value.values()].some(item => containsText(item.value, test))
+  return typeof value === 'string' && test(value)
 }
+
+export const containsUnknown = (value: Value): boolean => containsText(value, hasPlaceholder)
+
+export const containsDefault = (value: Value): boolean =>
+  containsText(value, text => applyDefaults(text) !== dropDefaults(text))

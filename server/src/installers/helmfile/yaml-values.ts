@@ -19,7 +19,7 @@ import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode, Span } from '../../yaml/tree.ts'
-import { dropDefaults, maskSecretReference } from './unknown-values.ts'
+import { applyDefaults, containsDefault, dropDefaults, maskSecretReference } from './unknown-values.ts'
 
 /** `text` is a scalar as it is written. A field of type string gets "1.10", not 1.1. */
 type WrittenItem = Item & { text?: string }
@@ -120,17 +120,25 @@ export function locateItem(item: Item | undefined): Origin | undefined {
 
 const NO_SPAN = { start: 0, end: 0 }
 
-function toNode(value: Value): Node {
+function toNode(value: Value, readText = dropDefaults): Node {
   spendSteps(1)
   const collection = { ...NO_SPAN, flow: false, open: false }
   if (isList(value))
-    return { ...collection, type: 'sequence', items: value.map(item => ({ ...NO_SPAN, value: toNode(item.value) })) }
+    return {
+      ...collection,
+      type: 'sequence',
+      items: value.map(item => ({ ...NO_SPAN, value: toNode(item.value, readText) })),
+    }
   if (isDict(value)) {
-    const entries = [...value].map(([key, item]) => ({ ...NO_SPAN, key: toNode(key), value: toNode(item.value) }))
+    const entries = [...value].map(([key, item]) => ({
+      ...NO_SPAN,
+      key: toNode(key),
+      value: toNode(item.value, readText),
+    }))
     return { ...collection, type: 'mapping', entries }
   }
   if (typeof value === 'string') {
-    const text = dropDefaults(maskSecretReference(value))
+    const text = readText(maskSecretReference(value))
     return { ...NO_SPAN, type: 'scalar', style: 'double', text, value: text }
   }
   const plain = value === null || typeof value === 'boolean' ? value : Number(integerOfValue(value) ?? value)
@@ -143,6 +151,8 @@ function findOrigin({ value }: Item, [step, ...rest]: Path): Origin | undefined 
   return child && (findOrigin(child, rest) ?? locateItem(child))
 }
 
-export const toLayer = memoizeByObject(
-  (values: Dict): ValuesLayer => ({ root: toNode(values), originOf: at => findOrigin({ value: values }, at) }),
-)
+export const toLayer = memoizeByObject((values: Dict): ValuesLayer => {
+  const originOf = (at: Path) => findOrigin({ value: values }, at)
+  const withDefaults = containsDefault(values) ? { root: toNode(values, applyDefaults), originOf } : undefined
+  return { root: toNode(values), originOf, withDefaults }
+})

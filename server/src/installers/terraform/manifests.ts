@@ -158,7 +158,7 @@ function createLineLookup(text: string, origins: readonly Origin[], fallback: Or
 export function readTerraformManifest(resource: ResourceInstance): InstalledManifest | undefined {
   const { address, origin, presence } = resource
   const value = readContent(resource)
-  if (value === undefined || presence === false) return undefined
+  if (value === undefined) return undefined
   const inputs = [presence, value]
   const unknown = findUnknown(inputs) && { ...toUnknownSource(inputs), affectsAllObjects: isUnknown(presence) }
   return { id: address, origin, content: toContent(value, resource), unknown }

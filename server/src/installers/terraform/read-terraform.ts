@@ -11,6 +11,7 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Installation, InstallerFiles, Unknown } from '../installation.ts'
 import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
+import { declareResource } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
 import { findScriptVariables, type OutsideVariable } from './outside-variables.ts'
@@ -33,7 +34,7 @@ interface Root {
 }
 
 /** What one alias of the providers installs. */
-type Contents = Pick<Installation, 'releases' | 'manifests' | 'unread'> & { alias: string }
+type Contents = Pick<Installation, 'releases' | 'manifests' | 'declarations' | 'unread'> & { alias: string }
 
 const describeUnread = (title: string, files: readonly ChartFile[]): Unknown => ({
   title,
@@ -69,10 +70,10 @@ function evaluateRoot(
       ...ofAlias.filter(({ type }) => type === 'helm_release').map(readTerraformRelease),
       ...ofAlias.filter(({ type }) => type === 'module').flatMap(readRemoteModule),
     ],
-    // A disabled resource is read too, so that its file does not count as a plain manifest.
     manifests: ofAlias
-      .filter(({ type }) => type !== 'helm_release' && type !== 'module')
+      .filter(({ type, presence }) => type !== 'helm_release' && type !== 'module' && presence !== false)
       .flatMap(resource => readTerraformManifest(resource) ?? []),
+    declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(resource => declareResource(resource) ?? []),
     unread,
   }))
 }

@@ -27,7 +27,7 @@ export function openEditorWorkTree(
     hasGit: root.hasGit,
     nameOf,
     uriOf: name => uriNextTo(configurationUriIn(root.uri), name),
-    findAbsence: name => disk?.findAbsence(name),
+    lookUp: name => disk?.lookUp(name),
     scan() {
       const stored = [...storedFiles.values()].flatMap(file => {
         const name = nameOf(file.uri)

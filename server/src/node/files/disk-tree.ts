@@ -13,7 +13,7 @@ import type { FileTree } from './tree.ts'
 import { listFilesWithLinks, relativePathBelow } from './walk.ts'
 
 /** The part of a `WorkTree` that needs a file system. All of its paths are relative to the root. */
-export type DiskTree = Pick<WorkTree, 'scan' | 'findAbsence'>
+export type DiskTree = Pick<WorkTree, 'scan' | 'lookUp'>
 
 /** A file that cannot be read is not reported, because it can belong to another team. A build that needs it has a gap. */
 export function openDiskTree(tree: FileTree, root: string): DiskTree {
@@ -38,10 +38,11 @@ export function openDiskTree(tree: FileTree, root: string): DiskTree {
         realNames: new Map(linked.map(({ file, realName }) => [file.uri, realName])),
       }
     },
-    findAbsence(name) {
+    lookUp(name) {
       try {
-        if (checkPath(join(root, name), root) || tree.typeAt(join(root, name)) !== undefined) return undefined
-        if (isInSubmodule(name, readGitFile('.gitmodules'))) return undefined
+        if (checkPath(join(root, name), root) || isInSubmodule(name, readGitFile('.gitmodules'))) return undefined
+        const type = tree.typeAt(join(root, name))
+        if (type !== undefined) return type === 'folder' ? 'folder' : 'file'
         return isIgnoredByGit(name, readGitFile) ? 'ignored' : 'missing'
       } catch {
         return undefined
@@ -50,21 +51,21 @@ export function openDiskTree(tree: FileTree, root: string): DiskTree {
   }
 }
 
-/** A submodule may not be checked out. */
 const isInSubmodule = (name: string, gitModules: string): boolean =>
-  [...gitModules.matchAll(/^\s*path *= *(.*\S)/gm)].some(([, folder]) => name.startsWith(`${folder}/`))
+  [...gitModules.matchAll(/^\s*path *= *(.*\S)/gm)].some(([, folder]) => `${name}/`.startsWith(`${folder}/`))
 
 const EXCLUDE_FILE = '.git/info/exclude'
 
-/** The nearest file with a matching pattern decides. */
+/** The nearest file with a matching pattern decides. A path that does not exist can be a file or a folder. */
 function isIgnoredByGit(name: string, readGitFile: (name: string) => string): boolean {
   const prefixes = listAncestorFolders(name).map(toFolderPrefix)
   const sources = [
     ...prefixes.map(prefix => ({ prefix, file: `${prefix}.gitignore` })),
     { prefix: '', file: EXCLUDE_FILE },
   ]
-  const verdicts = sources.map(({ prefix, file }) =>
-    parseGitIgnore(readGitFile(file))(name.slice(prefix.length), false),
-  )
+  const verdicts = sources.map(({ prefix, file }) => {
+    const test = parseGitIgnore(readGitFile(file))
+    return test(name.slice(prefix.length), false) ?? test(name.slice(prefix.length), true)
+  })
   return verdicts.find(verdict => verdict !== undefined) === 'ignored'
 }

@@ -11,7 +11,8 @@ export interface WorkTree {
   nameOf(uri: string): string | undefined
   /** The inverse of `nameOf`. */
   uriOf(name: string): string
-  findAbsence(name: string): Absence
+  /** Returns undefined if the state is unknown, as in a submodule, which may not be checked out. */
+  lookUp(name: string): 'file' | 'folder' | 'missing' | 'ignored' | undefined
 }
 
 interface WorkTreeListing {
@@ -21,16 +22,7 @@ interface WorkTreeListing {
   realNames: ReadonlyMap<string, string>
 }
 
-/** Undefined unless there is certainly nothing at a path. A script probably creates a file that Git ignores. */
-type Absence = 'missing' | 'ignored' | undefined
-
 export interface WorkTreeSettings {
   /** Returns the same object for all files of a repository. It is absent without a file system. */
   findWorkTree?: ((uri: string) => WorkTree | undefined) | undefined
-}
-
-export function findAbsence(path: string, { findWorkTree }: WorkTreeSettings): Absence {
-  const workTree = findWorkTree?.(path)
-  const name = workTree?.nameOf(path)
-  return name === undefined ? undefined : workTree?.findAbsence(name)
 }

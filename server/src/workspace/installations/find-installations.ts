@@ -8,8 +8,9 @@ import { concatTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { destinationOf } from '../../cluster/gap.ts'
 import { INSTALLER_READERS } from '../../installers/index.ts'
-import type { Installation, InstalledRelease } from '../../installers/installation.ts'
+import type { DeclaredResource, Installation, InstalledRelease } from '../../installers/installation.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
+import { withUnknownWords } from '../charts/template-words.ts'
 import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.ts'
@@ -105,6 +106,16 @@ export function* listPathsOfInstallers(project: Project, settings: ReaderSetting
   return installations.flatMap(installation => [...identifyInstallation(installation).usedPaths])
 }
 
+export type InstalledDeclaration = DeclaredResource & { installation: string }
+
+/** Lists the resources that installers declare, also those that they turn off. */
+export function* listDeclarations(project: Project, settings: ReaderSettings): Task<InstalledDeclaration[]> {
+  const installations = yield* readInstallations(project, settings)
+  return installations.flatMap(({ name, declarations = [] }) =>
+    declarations.map(resource => ({ ...resource, installation: name })),
+  )
+}
+
 /** An installation for a test never replaces that for production, or the chart's defaults. */
 function* readInstallations(
   { files, fileAt, charts, kustomizationAt }: Project,
@@ -153,7 +164,8 @@ function listFolders({ chart }: InstalledRelease): readonly string[] {
 
 function resolveCharts(releases: readonly InstalledRelease[], { charts }: Project): ResolvedRelease[] {
   const counts = new Map<string, number>()
-  return releases.flatMap(release => {
+  return releases.flatMap(written => {
+    const release = { ...written, values: written.values.map(withUnknownWords) }
     const { chart: reference, name, values } = release
     // A command that only may be for a chart, and has no known values, says nothing about it.
     if (reference.type === 'unknown' && values.length === 0) return []

@@ -17,8 +17,10 @@ import type { Project } from '../project/project.ts'
 import { type Resource, readObjectName, toResource, withUnknownChange } from '../targets/resource.ts'
 import type { Applied } from './application.ts'
 
-/** One of these that is not fully known is a gap. Any other object keeps its placeholders. */
 const DECIDING_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS, 'CSIDriver', 'Namespace']
+
+/** Such an object is a gap if it is not fully known. Any other object keeps its placeholders. */
+export const isDecidingKind = ({ kind = '' }: KubernetesObject): boolean => DECIDING_KINDS.includes(kind)
 
 const hasUnknownType = ({ kind, apiVersion, document }: KubernetesObject): boolean =>
   !kind || hasPlaceholder(`${kind}${apiVersion}`) || document.problems.length > 0
@@ -44,7 +46,7 @@ function placeObject(
 }
 
 /** Returns undefined unless the text has an object. As for kubectl_manifest, only its first document counts. */
-function readObjects(
+export function readManifestObjects(
   { content, origin, unknown }: InstalledManifest,
   { fileAt, resourcesAt }: Project,
 ): Resource[] | undefined {
@@ -98,7 +100,7 @@ function findScope(object: KubernetesObject): GapScope {
 export function buildManifest(manifest: InstalledManifest, project: Project): Applied {
   const { id, origin, content, unknown } = manifest
   const isFile = 'file' in content
-  const resources = readObjects(manifest, project)
+  const resources = readManifestObjects(manifest, project)
   const files = isFile ? [content.file.path] : []
   if (resources && !unknown) return { resources, gaps: [], files }
   const place = `${project.pathFromConfiguration(origin.file.path)}:${lineAt(lineStartsOf(origin.file.text()), origin.start) + 1}`
@@ -117,7 +119,7 @@ export function buildManifest(manifest: InstalledManifest, project: Project): Ap
     const title = `${object.kind} ${name}`
     // Renaming a resource does not change its object.
     const key = hasPlaceholder(name + namespace) ? `${id} ${title}` : `${namespace} ${title}`
-    if (!DECIDING_KINDS.includes(object.kind ?? ''))
+    if (!isDecidingKind(object))
       return { resource: unknown.affectsAllObjects ? withUnknownChange(resource, unknown.title) : resource }
     if (unknown.affectsAllObjects || hasUnknownField(object.root, []))
       return { gap: toGap(title, findScope(object), key) }

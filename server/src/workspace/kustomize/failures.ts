@@ -6,8 +6,9 @@ import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { canDifferInStructure, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { spanOfPlace } from '../../yaml/locate.ts'
-import { atKey, atValue, type Place } from '../../yaml/path.ts'
+import { atEntry, atKey, atValue, type Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { formatFolderTitle, resolvePath } from '../files/paths.ts'
 import {
   type Kustomization,
@@ -63,6 +64,7 @@ export function findBuildFailures(kustomization: Kustomization, project: Project
     gap => gap.cause.type === 'rejected' || remoteSourceOf(gap)?.type === 'resources',
   )
   const rejection =
+    findEmptyItem(kustomization, project) ??
     findRepeatedResource(kustomization, project) ??
     (input.gaps.length > 0
       ? undefined
@@ -198,12 +200,32 @@ function identifyInBuild({ object, namespace }: Resource): string | undefined {
   return identity && CLUSTER_WIDE_KINDS.includes(object.kind ?? '') ? `${identity} ${namespace}` : identity
 }
 
+const INCLUDING_FIELDS = ['resources', 'bases', 'components']
+
+/** Returns the gap for a resource or component that is not among the files. A variable in its path is replaced before the build. */
+export function createMissingGap(path: string, includer: Kustomization, project: Project): Gap {
+  const isWritten = project.kustomizationAt(includer.folder) !== undefined && !/[$<{%]/.test(formatFolderTitle(path))
+  const items = isWritten && !hasPlaceholder(path) ? listPathItems(includer, INCLUDING_FIELDS) : []
+  const item = items.find(each => each.path === path)
+  const listedAt = item && locate(includer.object, atValue(item.at))
+  return createGapForSource(formatFolderTitle(path), { type: 'missing', path, listedAt })
+}
+
+/** kustomize takes an empty item for a path, and fails with "new root cannot be empty". */
+function findEmptyItem({ folder, object }: Kustomization, project: Project): Rejection | undefined {
+  if (!project.kustomizationAt(folder) || object.document.template) return undefined
+  const fields = createReader(object.root, [])
+  const items = INCLUDING_FIELDS.flatMap(key => fields.items(key).map(item => ({ key, ...item })))
+  const empty = items.find(({ node }) => (nodeToValue(node) ?? '') === '')
+  return empty && { mistake: `"${empty.key}" has an empty item`, source: locate(object, atEntry(empty.path)) }
+}
+
 /** Returns a gap for each patch file that is not among the files. Only the host can tell whether it exists. */
 export function findMissingPatchFiles(kustomization: Kustomization, project: Project): Gap[] {
   const isMissing = (path: string) => !project.has(path) && !project.kustomizationAt(path) && !hasPlaceholder(path)
   if (!kustomization.patches.some(isMissing)) return []
   return listPathItems(kustomization, TRANSFORMER_FIELDS).flatMap(({ path, at }) => {
-    const cause = { type: 'missing', path, listedAt: locate(kustomization.object, atValue(at)) } as const
+    const cause = { type: 'missing', path, isPatch: true, listedAt: locate(kustomization.object, atValue(at)) } as const
     const gap = createGapForSource(formatFolderTitle(path), cause, WITHOUT_OBJECTS)
     return isMissing(path) ? { ...gap, reason: `the patch ${formatFolderTitle(path)}` } : []
   })

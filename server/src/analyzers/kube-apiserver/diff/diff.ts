@@ -7,13 +7,15 @@ import type { Finding } from '../../contract/finding.ts'
 import type { ServerContext } from '../model/review.ts'
 import { type FlagChange, listFlagChanges } from './flag-changes.ts'
 import { readServerSetup, type ServerSetup } from './setup.ts'
+import { diffWebhookAddress } from './webhook-address.ts'
 
 type FindStartErrors = (context: ServerContext, version: Minor) => Finding[]
 
 /** Compares two versions of one object. Either can be missing. The start errors come from the rules, a layer above. */
 export function diffAuditFlags(compared: Compared, findStartErrors: FindStartErrors): DiffDraft {
   const servers = mapVersions(version => readServerSetup(compared[version].objects[0]))
-  if (!servers.before && !servers.after) return {}
+  const ofAddress = diffWebhookAddress(compared)
+  if (!servers.before && !servers.after) return ofAddress
   const related = mapVersions(version => compared.listRelatedObjects?.(version) ?? [])
   const { version } = compared.after.context
   const changes = listFlagChanges(servers, related, version)
@@ -22,10 +24,16 @@ export function diffAuditFlags(compared: Compared, findStartErrors: FindStartErr
   const shown = isRejected ? [NOT_STARTING, ...(servers.after?.flags.bad.length ? [] : changes)] : changes
   const findCauses = (flag: string) => compared.changes.causes(listSuspects(servers, flag))
   return {
-    auditFlags: shown.flatMap(change => ('effect' in change ? { ...change, causes: findCauses(change.flag) } : [])),
-    notCompared: shown.flatMap(change =>
-      'reason' in change ? { reason: change.reason, cause: findCauses(change.flag)[0] } : [],
-    ),
+    auditFlags: [
+      ...shown.flatMap(change => ('effect' in change ? { ...change, causes: findCauses(change.flag) } : [])),
+      ...(ofAddress.auditFlags ?? []),
+    ],
+    notCompared: [
+      ...shown.flatMap(change =>
+        'reason' in change ? { reason: change.reason, cause: findCauses(change.flag)[0] } : [],
+      ),
+      ...(ofAddress.notCompared ?? []),
+    ],
   }
 }
 

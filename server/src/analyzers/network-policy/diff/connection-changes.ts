@@ -31,7 +31,7 @@ import { listWorkloadChanges } from './workload-changes.ts'
  * policies treat alike are compared once, as a class. An added or removed workload gets a single entry.
  */
 export function* diffConnections(compared: Compared): Task<DiffDraft> {
-  const { changes, except, areRemoved } = compared
+  const { changes, except, findVersionWithout } = compared
   const versions = mapVersions(version => networkVersion(compared[version], except))
   const { before } = compared
   const places = indexPolicyPlaces(
@@ -60,7 +60,7 @@ export function* diffConnections(compared: Compared): Task<DiffDraft> {
   const classesInBothVersions = listKeptEnds(podClasses, removedNamespaces, versions)
   const views = createVersionViews(podClasses, comparison)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
-  const context = { ...comparison, kept: classesInBothVersions, views, gapsOf, removedNamespaces, areRemoved }
+  const context = { ...comparison, kept: classesInBothVersions, views, gapsOf, removedNamespaces, findVersionWithout }
   const updateEntries = yield* listUpdateEntries(compared, podClasses, context)
   const connections = [
     ...(yield* mergeRowsIntoEntries(yield* findChangedRows(context.kept, context), context)),

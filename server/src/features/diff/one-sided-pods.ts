@@ -1,4 +1,4 @@
-/** Recognizes pods that no file shows, and that probably do not exist after the change. Only their labels are known. */
+/** Recognizes pods that no file shows, and that the change probably adds or removes. Only their labels are known. */
 
 import type { Compared, UnseenPods } from '../../analyzers/contract/diff.ts'
 import { folderOfPath, isManifestFileName } from '../../base/file-names.ts'
@@ -33,28 +33,46 @@ interface Context {
 }
 
 /** If anything that stays in the namespace is named like one of their label values, the pods may belong to it. */
-export function createRemovedPodsTest(context: Context): NonNullable<Compared['areRemoved']> {
+export function createOneSidedPodsTest(context: Context): NonNullable<Compared['findVersionWithout']> {
+  const { comparison, objects, changes } = context
   const listCharts = once(() =>
-    mapVersions(version => context.comparison[version].flatMap(({ gaps }) => gaps).flatMap(listRemoteCharts)),
+    mapVersions(version => comparison[version].flatMap(({ gaps }) => gaps).flatMap(listRemoteCharts)),
   )
   const listResources = once(() => mapVersions(version => listCustomResources(version, context)))
-  const remaining = once(() => [
-    ...listCharts().after,
-    ...context.objects.after.filter(object => isWorkload(object) || object.kind === 'Service').map(readObjectName),
-  ])
-  return pods => {
-    const values = new Set(pods.labels.values())
-    const isOwner = ({ namespace, name }: Owner) => values.has(name) && ['', pods.namespace].includes(namespace)
-    const { before, after } = listCharts()
-    const isGone = (chart: Owner) => !remaining().some(owner => isOwner(owner) && owner.name === chart.name)
-    if (before.filter(isOwner).some(isGone)) return true
-    if (!pods.selectedBy || context.changes.counterpart('before', pods.selectedBy)) return false
+  const listOwners = once(() =>
+    mapVersions(version => [
+      ...listCharts()[version],
+      ...objects[version].filter(object => isWorkload(object) || object.kind === 'Service').map(readObjectName),
+    ]),
+  )
+  function areRemoved(pods: UnseenPods): boolean {
+    const isOwner = (owner: Owner) => canOwn(owner, pods)
+    const remaining = listOwners().after.filter(isOwner)
+    const isGone = (chart: Owner) => !remaining.some(({ name }) => name === chart.name)
+    if (listCharts().before.filter(isOwner).some(isGone)) return true
+    if (!pods.selectedBy || changes.counterpart('before', pods.selectedBy)) return false
     if (isLeftover(pods, context)) return true
     const resources = mapVersions(version => listResources()[version].filter(object => isOwner(readObjectName(object))))
-    if (resources.after.length > 0 || [...after, ...remaining()].some(isOwner)) return false
+    if (resources.after.length > 0 || remaining.length > 0) return false
     return resources.before.some(object => createsPods(object, pods, listResources().after))
   }
+  function areAdded(pods: UnseenPods): boolean {
+    const mayOwn = (owner: Owner) => canOwn(owner, pods, isNameOrComponent)
+    // A policy that selected them before shows that they existed.
+    const isNewSelector = pods.selectedBy && !objects.before.includes(pods.selectedBy)
+    return Boolean(isNewSelector) && listCharts().after.some(mayOwn) && !listOwners().before.some(mayOwn)
+  }
+  return pods => {
+    if (areRemoved(pods)) return 'after'
+    return areAdded(pods) ? 'before' : undefined
+  }
 }
+
+const canOwn = (owner: Owner, pods: UnseenPods, fits = (value: string, name: string) => value === name): boolean =>
+  ['', pods.namespace].includes(owner.namespace) && [...pods.labels.values()].some(value => fits(value, owner.name))
+
+/** The chart "shop" may name some of its pods "shop-worker". */
+const isNameOrComponent = (value: string, name: string): boolean => `${value}-`.startsWith(`${name}-`)
 
 /**
  * A monitor or a route is often named after pods too. An operator's pods have its domain or its kind in a label. A resource that
@@ -75,14 +93,15 @@ function createsPods(
   return [...labels].some(isOfOperator) || hasMoved
 }
 
-/** Lists a remote chart under its own name, and under that of the HelmRelease or Application that installs it. */
+/** Lists a remote chart under its own name, and under that of its release, HelmRelease or Application. */
 function listRemoteCharts(gap: Gap): Owner[] {
   const source = remoteSourceOf(gap)
   const chartName = source?.type === 'chart' ? source.name : undefined
-  const isChart = gap.cause.type === 'remote' && (chartName !== undefined || gap.object?.kind === 'HelmRelease')
+  const isRelease = gap.object ? gap.object.kind === 'HelmRelease' : gap.applicationName !== undefined
   const namespace = destinationOf(gap)
-  if (!isChart || !gap.object || namespace === undefined) return []
-  return [readObjectName(gap.object).name, chartName].flatMap(name => (name ? { namespace, name } : []))
+  if (gap.cause.type !== 'remote' || (chartName === undefined && !isRelease) || namespace === undefined) return []
+  const releaseName = gap.object ? readObjectName(gap.object).name : gap.applicationName
+  return [releaseName, chartName].flatMap(name => (name ? { namespace, name } : []))
 }
 
 /** Lists the objects for which an operator may create pods. A build skips the files that only have such objects. */
