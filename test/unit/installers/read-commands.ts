@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path'
 import type { ValuesLayer } from '../../../server/src/helm/model/types.ts'
-import { readHelmCommands } from '../../../server/src/installers/commands/read-commands.ts'
+import { INSTALLER_READERS } from '../../../server/src/installers/index.ts'
 import type { Installation, InstalledRelease } from '../../../server/src/installers/installation.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
@@ -22,13 +22,15 @@ export function read(path: string, text: string, others: Record<string, string> 
     [path]: text,
   }
   const files = new Map(Object.entries(texts).map(([name, content]) => [name, { path: name, text: () => content }]))
-  return readHelmCommands({
+  const view = {
     files: [...files.values()],
     fileAt: name => files.get(name),
     chartFolders: new Set(['charts/app']),
     root: '',
     join: posix.join,
-  })
+  }
+  const [readHelmCommands] = INSTALLER_READERS
+  return [...(readHelmCommands?.(view) ?? [])]
 }
 
 function formatLayer(layer: ValuesLayer): string {

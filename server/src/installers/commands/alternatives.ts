@@ -179,7 +179,6 @@ function isShownByReleases(word: string, releases: readonly InstalledRelease[]):
 }
 
 function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile): Installation[] {
-  const counts = new Map<string, number>()
   const fileCounts = groupBy(
     variants.flatMap(({ releases }) => releases),
     release => release.editableFile,
@@ -193,11 +192,8 @@ function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile
       ({ editableFile }) => editableFile && fileCounts.get(editableFile)?.length === 1,
     )?.editableFile
     const suffix = named.join('-') || (texts.length > 0 && ownFile ? toSuffix(ownFile) : texts.at(-1))
-    const name = suffix === undefined ? job.name : `${job.name}@${suffix}`
-    const count = (counts.get(name) ?? 0) + 1
-    counts.set(name, count)
     return {
-      name: count > 1 ? `${name}#${count}` : name,
+      name: suffix === undefined ? job.name : `${job.name}@${suffix}`,
       alternatives: suffix === undefined ? undefined : job.name,
       tool: 'helm',
       file,
