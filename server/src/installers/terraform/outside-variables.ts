@@ -60,7 +60,7 @@ const listWordsIfPlaced = memoizeByObject((file: ChartFile): { words?: ReadonlyS
   return isPlaced ? { words: new Set(code.match(/[\w.-]+/g)) } : {}
 })
 
-function canBeFor(file: ChartFile, { folder }: Module, root: string): boolean {
+export function canScriptBeFor(file: ChartFile, { folder }: Module, root: string): boolean {
   const { words } = listWordsIfPlaced(file)
   const isStartFolder = folder === folderOfPath(file.path) || folder === root.replace(/\/$/, '')
   return !words || isStartFolder || words.has(fileNameOfPath(folder))
@@ -69,5 +69,5 @@ function canBeFor(file: ChartFile, { folder }: Module, root: string): boolean {
 /** Returns a function that lists the variables which the files set for a root module. */
 export function findScriptVariables(files: readonly ChartFile[], root: string): (module: Module) => OutsideVariable[] {
   const scripts = files.filter(file => !isTerragruntFile(file.path) && readScriptVariables(file).length > 0)
-  return module => scripts.filter(file => canBeFor(file, module, root)).flatMap(readScriptVariables)
+  return module => scripts.filter(file => canScriptBeFor(file, module, root)).flatMap(readScriptVariables)
 }

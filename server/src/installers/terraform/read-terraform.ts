@@ -11,6 +11,7 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Installation, InstallerFiles, Unknown } from '../installation.ts'
 import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
+import { findApplyCommands } from './apply-commands.ts'
 import { declareResource } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
@@ -141,7 +142,7 @@ const cache = new WeakMap<ChartFile, { inputs: readonly unknown[]; answers: Answ
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
 function readRootOnce(root: Root, files: InstallerFiles): Installation[] {
   const otherFiles = new Set([...root.environments, ...root.outsideVariables].flatMap(source => source.files))
-  const inputs = [files.hclParser, ...root.files, ...otherFiles]
+  const inputs = [files.hclParser, root.environments.length, ...root.files, ...otherFiles]
   const known = cache.get(root.file)
   const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
   if (isSame && areAnswersCurrent(known.answers, files)) return known.installations
@@ -172,20 +173,26 @@ export function* readTerraform(files: InstallerFiles): Iterable<Installation> {
   )
   const usedFiles = files.files.filter(({ path }) => !files.isForTest?.(path))
   const finders = [findScriptVariables(usedFiles, files.root), findTerragruntInputs(usedFiles, files)]
+  const listCommands = findApplyCommands(usedFiles, files.root)
   for (const module of roots) {
     const candidates = [
       ...(variablesFiles.get(module) ?? []),
       ...selectSharedFiles(module, variablesFiles.get(undefined) ?? []),
     ]
+    const outsideVariables = finders.flatMap(find => find(module))
     const environments = files.hclParser
-      ? listTerraformEnvironments(module, candidates, files.hclParser)
+      ? listTerraformEnvironments(
+          module,
+          candidates,
+          { commands: listCommands(module), outsideVariables },
+          files.hclParser,
+        )
       : [{ name: '', files: [] }]
     const reachedFiles = listReachedModules(module, modules).flatMap(reached => reached.files)
     const file =
       module.files.find(({ path }) => fileNameOfPath(path) === 'main.tf') ??
       module.files.find(needsHclParser) ??
       module.files[0]
-    const outsideVariables = finders.flatMap(find => find(module))
     if (file) yield* readRootOnce({ module, modules, environments, outsideVariables, file, files: reachedFiles }, files)
   }
 }

@@ -2,9 +2,11 @@
 
 import type { HclParser } from '../../api/hcl.ts'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
+import { type ApplyCommand, passesOneOf } from './apply-commands.ts'
 import { readAttribute } from './blocks.ts'
 import { callFunction } from './hcl/functions.ts'
 import { deriveUnknown, type HclMap, type HclValue, isHclMap } from './hcl/values.ts'
@@ -74,6 +76,45 @@ function nameFiles(files: readonly ChartFile[]): string[] {
   return [1, 2, 3].map(nameBy).find(names => new Set(names).size === files.length) ?? files.map(({ path }) => path)
 }
 
+/** How scripts and pipelines run a root module. */
+interface RootUse {
+  commands: readonly ApplyCommand[]
+  outsideVariables: readonly OutsideVariable[]
+}
+
+/** Lists the variables without a default. A file that cannot be parsed has none. */
+const listRequiredNames = ({ files }: Module, parser: HclParser): string[] => {
+  const blocks = files
+    .filter(file => /\bvariable\b/.test(file.text()))
+    .flatMap(file => parseTerraformFile(file, parser)?.blocks ?? [])
+    .filter(({ type }) => type === 'variable')
+  // An override file can add the default.
+  return [...groupBy(blocks, ({ labels: [name = ''] }) => name)].flatMap(([name, same]) =>
+    same.some(({ attributes }) => attributes.has('default')) ? [] : name,
+  )
+}
+
+/** Whether a root module is also applied without any of its named files. */
+function isAppliedWithDefaults(
+  root: Module,
+  { automatic, named }: { automatic: readonly ChartFile[]; named: readonly VariablesFile[] },
+  { commands, outsideVariables }: RootUse,
+  parser: HclParser,
+): boolean {
+  if (named.length === 0) return true
+  const automaticNames = automatic.flatMap(file => listSetNames(file, parser) ?? [])
+  const namedNames = new Set(named.flatMap(({ names }) => names))
+  // If a named file overrides terraform.tfvars, that file is an environment by itself.
+  if (automaticNames.some(name => namedNames.has(name))) return true
+  // An empty file already stands for the defaults.
+  if (named.some(({ names }) => names.length === 0)) return false
+  const needsNamedFile = (name: string) =>
+    namedNames.has(name) && !outsideVariables.some(variable => (variable.name ?? name) === name)
+  if (listRequiredNames(root, parser).some(needsNamedFile)) return false
+  const files = named.map(({ file }) => file)
+  return commands.length === 0 || !commands.every(command => passesOneOf(command, files))
+}
+
 /**
  * Files that set the same variable are alternatives. One that shares none with another file may be passed together with it,
  * as common.tfvars is, so that combination is an environment too.
@@ -81,6 +122,7 @@ function nameFiles(files: readonly ChartFile[]): string[] {
 export function listTerraformEnvironments(
   root: Module,
   candidates: readonly ChartFile[],
+  use: RootUse,
   parser: HclParser,
 ): Environment[] {
   const files = candidates.toSorted((a, b) => (a.path < b.path ? -1 : 1))
@@ -96,11 +138,8 @@ export function listTerraformEnvironments(
   const alternatives = named.filter(part => named.some(otherPart => overlaps(part, otherPart)))
   const additions = named.filter(part => part.names.length > 0 && !alternatives.includes(part))
   const combinations = alternatives.length > 0 ? alternatives.map(part => [...additions, part]) : [additions]
-  // If a named file overrides terraform.tfvars, that file is an environment by itself.
-  const isOverridden = (file: ChartFile) =>
-    named.some(part => overlaps(part, { file, names: listSetNames(file, parser) ?? [] }))
   return [
-    ...(named.length === 0 || automatic.some(isOverridden) ? [[]] : []),
+    ...(isAppliedWithDefaults(root, { automatic, named }, use, parser) ? [[]] : []),
     ...named.map(part => [part]),
     ...combinations.filter(({ length }) => length > 1),
   ].map(toEnvironment)
