@@ -3,7 +3,7 @@
 import { posix } from 'node:path'
 import type { ValuesLayer } from '../../../server/src/helm/model/types.ts'
 import { INSTALLER_READERS } from '../../../server/src/installers/index.ts'
-import type { Installation, InstalledRelease } from '../../../server/src/installers/installation.ts'
+import type { Installation, InstalledRelease, InstallerFiles } from '../../../server/src/installers/installation.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
@@ -22,7 +22,7 @@ export function read(path: string, text: string, others: Record<string, string> 
     [path]: text,
   }
   const files = new Map(Object.entries(texts).map(([name, content]) => [name, { path: name, text: () => content }]))
-  const view = {
+  const view: InstallerFiles = {
     files: [...files.values()],
     fileAt: name => files.get(name),
     chartFolders: new Set(['charts/app']),
