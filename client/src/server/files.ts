@@ -3,6 +3,7 @@ import {
   GO_FILES_GLOB,
   GO_VENDOR_INDEX_GLOB,
   INSTALLER_FILES_GLOB,
+  isArchive,
   isGoFile,
   isGoVendorIndex,
   isInGoVendorFolder,
@@ -14,7 +15,7 @@ import {
   SKIPPED_FOLDERS_GLOB,
 } from '../../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { findChartFolders, isArchive, maxBytesForFile } from '../../../server/src/lsp/files/file-kinds.ts'
+import { findChartFolders, maxBytesForFile } from '../../../server/src/lsp/files/file-kinds.ts'
 
 /**
  * File access on behalf of a server that cannot read the workspace itself, as in a browser. Files are identified by

@@ -2,6 +2,7 @@ import { readHelmCommands } from './commands/read-commands.ts'
 import { readHelmfiles } from './helmfile/read-helmfiles.ts'
 import type { LazyInstallerReader } from './installation.ts'
 import { readOtherTools } from './other-tools.ts'
+import { listSkippedInstallers } from './skipped-files.ts'
 import { readTerraform } from './terraform/read-terraform.ts'
 
 /** Numbers the installations that have the same name, such as the npm scripts "deploy:live" and "deploy-live". */
@@ -22,4 +23,5 @@ export const INSTALLER_READERS: readonly LazyInstallerReader[] = [
   readHelmfiles,
   readTerraform,
   readOtherTools,
+  listSkippedInstallers,
 ].map(withUniqueNames)

@@ -1,7 +1,7 @@
 /** Scripts, Makefiles and Go templates reach the engine with their text, and are never checked. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { symlinkSync, writeFileSync } from 'node:fs'
+import { symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { test } from 'vitest'
@@ -12,7 +12,7 @@ import { type FileGroup, openGroupsAsCluster } from '../../../server/src/cli/inp
 import { readFilesToCheck } from '../../../server/src/cli/input/load-input.ts'
 import type { Terminal } from '../../../server/src/cli/terminal/terminal.ts'
 import { DISK } from '../../../server/src/node/files/tree.ts'
-import { folderWith, runWith } from '../../support/cli/in-process.ts'
+import { folderWith, runIn, runWith } from '../../support/cli/in-process.ts'
 import { ENVIRONMENT } from '../../support/cli/shell.ts'
 
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: { name: web }\n'
@@ -67,9 +67,8 @@ test('the snapshot has the text of each installer file', async () => {
   assert.deepEqual(await readTexts(folderWith(files)), files)
 })
 
-test('a script is left out silently if it is large, ignored, outside or an unrelated program', async () => {
+test('a script is left out silently if it is ignored or an unrelated program', async () => {
   const root = folderWith({
-    'outside.sh': INSTALL,
     'repo/account.yaml': ACCOUNT,
     'repo/.whichrule.yaml': 'ignore: [old]\n',
     'repo/old/deploy.sh': INSTALL,
@@ -78,8 +77,53 @@ test('a script is left out silently if it is large, ignored, outside or an unrel
     'repo/.venv/lib/site-packages/a.py': INSTALL,
     'repo/large.sh': INSTALL + '#'.repeat(INPUT_LIMITS.smallFileBytes),
   })
+  assert.deepEqual(Object.keys(await readTexts(join(root, 'repo'))), [
+    '.whichrule.yaml',
+    'account.yaml',
+    'build.sh',
+    'large.sh',
+  ])
+})
+
+test.each(['deploy.sh', 'infra/main.tf', 'infra/prod.tfvars'])(
+  '%s is reported and a gap if it is too large',
+  async name => {
+    const cwd = folderWith({ 'account.yaml': ACCOUNT, [name]: '' })
+    truncateSync(join(cwd, name), INPUT_LIMITS.foundFileBytes + 1)
+    const { status, stdout, stderr } = await runIn(cwd, ['explain', 'get pods --as default/web'])
+    assert.equal(status, 2)
+    assert.match(stderr, /was skipped: it is larger than 50 MB/)
+    assert.match(stdout, /^\? Denied by these files/)
+  },
+)
+
+test('a script that cannot be read is reported', async () => {
+  const failures: string[] = []
+  const read: typeof DISK.read = (path, limit) => {
+    if (path.endsWith('.sh')) throw new Error('it is locked')
+    return DISK.read(path, limit)
+  }
+  const terminal = terminalIn(folderWith({ 'account.yaml': ACCOUNT, 'deploy.sh': INSTALL }))
+  await readFilesToCheck(['.'], { ...terminal, tree: { ...DISK, read }, fail: line => void failures.push(line) })
+  assert.deepEqual(failures, ['deploy.sh cannot be read: it is locked.'])
+})
+
+test('a script that is a link to the outside is named, and not read', async () => {
+  const root = folderWith({ 'outside.sh': INSTALL, 'repo/account.yaml': ACCOUNT })
   symlinkSync('../outside.sh', join(root, 'repo/link.sh'))
-  assert.deepEqual(Object.keys(await readTexts(join(root, 'repo'))), ['.whichrule.yaml', 'account.yaml', 'build.sh'])
+  const { stdout, stderr } = await runIn(join(root, 'repo'), ['targets'])
+  assert.match(stderr, /link\.sh was skipped: it is a link/)
+  assert.match(stdout, /Not read: link\.sh/)
+})
+
+test('an archive is only read if a file names its chart', async () => {
+  const cwd = folderWith({
+    'deploy.sh': 'helm install web "dist/web-$VERSION.tgz"\n',
+    'index.yaml': 'urls:\n  - db-1.0.0.tgz\n  - https://charts.example.com/db-1.0.0.tgz\n',
+    'dist/web-1.0.0.tgz': '',
+    'dist/db-1.0.0.tgz': '',
+  })
+  assert.deepEqual(Object.keys(await readTexts(cwd)), ['index.yaml', 'deploy.sh', 'dist/web-1.0.0.tgz'])
 })
 
 test('a script above the only configuration adds no group', async () => {

@@ -5,7 +5,7 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
-import { chartFoldersAround, isInstallerFileName } from '../../base/file-names.ts'
+import { chartFoldersAround } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
@@ -73,9 +73,7 @@ export function openBaseline(option: string, input: string | undefined, terminal
     try {
       return adaptToCheckout(tree.read(path, limit), path, terminal.tree)
     } catch (error) {
-      // The current version silently skips a script that cannot be read, so the baseline does too.
-      const isSkipped = isInstallerFileName(path) && tree.isShared?.(path)
-      if (!(error instanceof TooLargeError) && !isSkipped)
+      if (!(error instanceof TooLargeError))
         recordFailure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
       throw error
     }
@@ -155,7 +153,7 @@ export async function readBaselineFiles(
     files.filter(file => !isInstallerInput(file)),
     terminal,
   )
-  const installerFiles = readInstallerFiles(files.filter(isInstallerInput), terminal)
+  const { read: installerFiles } = await readInstallerFiles(files.filter(isInstallerInput), terminal)
   return [...read, ...installerFiles.map(({ uri, text }) => ({ uri, text: text(), isNamed: uri === option }))]
 }
 

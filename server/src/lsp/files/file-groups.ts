@@ -110,7 +110,10 @@ function createTerraformFilter() {
     takeChanges(): (readonly [string, SourceFile | undefined])[] {
       if (!hasChanged) return []
       const earlierFiles = usedFiles
-      usedFiles = new Map(withoutUnusedTerraform([...files.values()]).map(file => [file.uri, file]))
+      const unreadFiles = [...files.values()].filter(({ unreadReason }) => unreadReason !== undefined)
+      usedFiles = new Map(
+        [...withoutUnusedTerraform([...files.values()]), ...unreadFiles].map(file => [file.uri, file]),
+      )
       hasChanged = false
       const uris = [...new Set([...earlierFiles.keys(), ...usedFiles.keys()])]
       return uris.filter(uri => earlierFiles.get(uri) !== usedFiles.get(uri)).map(uri => [uri, usedFiles.get(uri)])

@@ -3,10 +3,9 @@
  * server.
  */
 
+import { isArchive } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { encodeUriSegment } from '../../workspace/files/paths.ts'
-
-export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
 
 export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')
 
