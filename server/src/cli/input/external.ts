@@ -81,7 +81,14 @@ async function run(
     const outputOf = {
       name: name ?? helm,
       namespace,
-      assumptions: [describeRelease(chart, values, set.map(maskSetArgument), release)],
+      assumptions: [
+        describeRelease(
+          chart,
+          values,
+          set.map(text => maskSetArgument(text)),
+          release,
+        ),
+      ],
     }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }

@@ -65,13 +65,13 @@ export function parseSetArgument(text: string, isString: boolean): Assignment[] 
 
 /**
  * Shows a --set argument with only its keys and booleans, because any other value can be a secret: "db.password=…".
- * A comma after such a value can be a part of it, so the later keys are hidden too.
+ * A comma after such a value can be a part of it, so a later key is only shown if `isKnownKey` confirms it.
  */
-export function maskSetArgument(text: string): string {
+export function maskSetArgument(text: string, isKnownKey: (key: string) => boolean = () => false): string {
   const assignments = parseSetArgument(text, false) ?? []
   const firstText = assignments.findIndex(({ value }) => typeof value !== 'boolean')
   const parts = assignments.map(({ key, value }, index) => {
-    const isKeyShown = firstText < 0 || index <= firstText
+    const isKeyShown = firstText < 0 || index <= firstText || isKnownKey(key)
     return isKeyShown ? `${key}=${typeof value === 'boolean' ? value : '…'}` : '…'
   })
   return parts.filter((part, index) => part !== '…' || parts[index - 1] !== '…').join(',') || '…'

@@ -2,9 +2,9 @@
 
 import { isKustomization } from '../../base/file-names.ts'
 import { runSync } from '../../base/task.ts'
-import { folderPath, resolvePath } from '../files/paths.ts'
+import { folderPath, isInsideFolder, resolvePath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
-import { isEnabled, type Target } from '../targets/target.ts'
+import { isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /**
@@ -31,14 +31,19 @@ export function createDisabledTest(snapshot: Snapshot): (uri: string) => boolean
  * Lists the files that a target really applies. `files` also contains its optional parts, which are only read to report
  * their effect. `root` is its folder, which differs from its path if the configuration names it.
  */
-function listUsedFiles({ files, resources }: Target, root: string, project: Project): string[] {
+function listUsedFiles(target: Target, root: string, project: Project): string[] {
+  const { files, resources } = target
   const listPaths = (isOptional: boolean) =>
     resources.flatMap(({ object, optional }) =>
       (optional !== undefined) === isOptional ? resolvePath(object.uri) : [],
     )
   const optionalFiles = new Set(listPaths(true))
-  // Other kustomizations include a kustomization by its folder.
-  const isUsedFolder = (folder: string) => folder === root || project.isIncluded(folder)
+  const optionalParts = [...new Set(resources.flatMap(({ optional }) => optional ?? []))]
+  // Other kustomizations include a kustomization by its folder, and so do the applications of an entry point.
+  const isUsedFolder = (folder: string) =>
+    folder === root ||
+    project.isIncluded(folder) ||
+    (isEntryPoint(target) && !optionalParts.some(part => isInsideFolder(folder, part)))
   const isUsed = (path: string) =>
     isKustomization(path) ? isUsedFolder(resolvePath(path, '..')) : !optionalFiles.has(path) && !project.isLeftOut(path)
   return [...listPaths(false), ...[...files].filter(isUsed)]

@@ -30,11 +30,19 @@ export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly
 /** One argument of --set can have several assignments: a=1,b=2. */
 const NEXT_ASSIGNMENT = /(?<!\\),(?=[\w.\\[\]/-]+=[^=])/
 
+/** A comma after a text can be a part of a password, so the later keys are not shown. */
+function inputsOfSetArgument(argument: string): GapInput[] {
+  const inputs = argument.split(NEXT_ASSIGNMENT).map(text => ({ name: text.replace(/[=[].*/s, ''), text }))
+  const firstText = inputs.findIndex(({ text }) => !/^[^=]*=(?:true|false)$/.test(text))
+  const shownName = `the rest of --set ${inputs[firstText]?.name}`
+  return inputs.map((input, index) => (firstText >= 0 && index > firstText ? { ...input, shownName } : input))
+}
+
 export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
   return layers.flatMap((layer): GapInput | GapInput[] => {
     if ('file' in layer) return valuesTextInput(layer.file.text())
     if ('root' in layer) return { name: '', node: layer.root }
-    return layer.set.split(NEXT_ASSIGNMENT).map(text => ({ name: text.replace(/[=[].*/s, ''), text }))
+    return inputsOfSetArgument(layer.set)
   })
 }
 
