@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import type { Diff, Explanation } from '../../server/src/index.ts'
+import { archiveOf } from '../support/chart-archive.ts'
 import { folderWith, runIn } from '../support/cli/in-process.ts'
 import { CLI } from '../support/cli/shell.ts'
 import { type Cell, createRepository } from './cells.ts'
@@ -34,13 +35,13 @@ export async function checkCell(cell: Cell): Promise<void> {
 }
 
 function writeVersions({ before, after, call }: Cell): string {
-  const root = folderWith(
-    removeMissingFiles({
-      ...inFolder('before', createRepository(before, call)),
-      ...inFolder('after', createRepository(after, call)),
-      'after/.git/config': `[remote "origin"]\n\turl = ${REPOSITORY_URL}\n`,
-    }),
-  )
+  const texts = removeMissingFiles({
+    ...inFolder('before', createRepository(before, call)),
+    ...inFolder('after', createRepository(after, call)),
+    'after/.git/config': `[remote "origin"]\n\turl = ${REPOSITORY_URL}\n`,
+  })
+  const pack = (path: string, text: string) => (path.endsWith('.tgz') ? archiveOf(JSON.parse(text)) : text)
+  const root = folderWith(Object.fromEntries(Object.entries(texts).map(([path, text]) => [path, pack(path, text)])))
   // The baseline has to exist, even if the change creates the app's first file.
   mkdirSync(join(root, 'before', APP), { recursive: true })
   return root

@@ -1,6 +1,6 @@
 import { stringify } from 'yaml'
 
-/** Texts by path. A file whose text is undefined or empty does not exist. */
+/** Texts by path. A file whose text is undefined or empty does not exist. The text of a .tgz file has its members as JSON. */
 export type Files = Record<string, string | undefined>
 
 /** Prints one document for each value. Undefined values and fields are left out. */

@@ -101,10 +101,20 @@ export interface DeclaredResource {
 
 export type ChartReference =
   | { type: 'local'; folder: string }
+  | ArchiveReference
   /** `source` is set if the files say where it is published. */
   | { type: 'remote'; name: string; version: string; source: RemoteChart | undefined }
   /** A path with a variable, such as charts/$APP. `folders` are the charts that it can mean. */
   | { type: 'unknown'; folders: readonly string[] }
+
+/** A packaged chart at a local path. It is only rendered if exactly one file fits. */
+export interface ArchiveReference {
+  type: 'archive'
+  /** The path, with placeholders for its variables and wildcards. */
+  pattern: string
+  /** The files that fit it. */
+  paths: readonly string[]
+}
 
 export interface Unknown {
   /** Follows the word "from": "$VALUES_FILE", "the hook prepare". It is printed, so it has no values. */

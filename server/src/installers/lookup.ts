@@ -5,8 +5,9 @@ import { memoizeByObject } from '../base/memoize.ts'
 import { matchesGlob } from '../helm/functions/pattern.ts'
 import { spendSteps } from '../helm/model/failure.ts'
 import type { ChartFile } from '../helm/model/types.ts'
-import { canBecomeText } from '../yaml/placeholder.ts'
-import type { InstallerFiles } from './installation.ts'
+import { canBecomeText, PLACEHOLDER } from '../yaml/placeholder.ts'
+import { listArchives, toArchiveReference } from './archives.ts'
+import type { ArchiveReference, InstallerFiles } from './installation.ts'
 
 export const folderOf = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
 export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
@@ -24,6 +25,7 @@ const QUESTIONS = {
   file: (files: InstallerFiles, path: string) => files.fileAt(path),
   isChart: (files: InstallerFiles, folder: string) => files.chartFolders.has(folder),
   children: (files: InstallerFiles, folder: string) => indexFolders(files).get(folder)?.join('\0') ?? '',
+  archives: (files: InstallerFiles) => listArchives(files).join('\0'),
   charts: (files: InstallerFiles) => [...files.chartFolders].join('\0'),
 }
 
@@ -74,6 +76,13 @@ export class Lookup {
     spendSteps(this.files.chartFolders.size)
     this.ask('charts', '')
     return [...this.files.chartFolders].filter(folder => canBecomeText(pattern, folder))
+  }
+
+  /** Resolves the path of a packaged chart, which can have placeholders. */
+  findArchive(folder: string, path: string): ArchiveReference {
+    const archives = this.ask('archives', '').split('\0').filter(Boolean)
+    spendSteps(archives.length)
+    return toArchiveReference(folderOf(path).startsWith(PLACEHOLDER) ? path : this.join(folder, path), archives)
   }
 
   /** The files that a path or a glob means, as for Go's filepath.Glob. */

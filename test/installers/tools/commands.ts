@@ -1,7 +1,7 @@
 /** The installers that are no Kubernetes objects: helm commands, helmfile and Terraform. */
 
-import { createChartNextToValues, createValuesFile, VALUES_FILE } from '../app.ts'
-import { type Files, inFolder, printYaml, UNRELATED_FILES } from '../files.ts'
+import { createChart, createChartNextToValues, createValuesFile, VALUES_FILE } from '../app.ts'
+import { type Files, inFolder, printYaml, removeMissingFiles, UNRELATED_FILES } from '../files.ts'
 import { APP, type Feature, type Installer, ifInput, ifInstalled, type State } from '../model.ts'
 
 const LOCAL_FEATURES: Feature[] = [
@@ -58,11 +58,33 @@ const withChart = (createInstaller: (state: State) => Files, features: Feature[]
   createFiles: state => ({ ...createChartNextToValues(state), ...createInstaller(state) }),
 })
 
+const ARCHIVE = 'web-1.0.0.tgz'
+
+const withArchive = (createInstaller: (state: State) => Files, features: Feature[] = LOCAL_FEATURES): Installer => ({
+  features,
+  createFiles: state =>
+    inFolder(APP, {
+      ...UNRELATED_FILES,
+      [ARCHIVE]: JSON.stringify(removeMissingFiles(inFolder('web', createChart(state)))),
+      ...createValuesFile(state),
+      ...createInstaller(state),
+    }),
+})
+
 export const COMMAND_INSTALLERS: Record<string, Installer> = {
   script: withChart(state => ({ [`${APP}/deploy.sh`]: printScript(formatCommand(state, './')) })),
   'script-any-namespace': withChart(
     state => ({ [`${APP}/deploy.sh`]: printScript(formatCommand(state, './', './chart', '"$1"')) }),
     LOCAL_FEATURES.filter(feature => feature !== 'namespace'),
+  ),
+  'script-archive': withArchive(state => ({ 'deploy.sh': printScript(formatCommand(state, './', ARCHIVE)) })),
+  'helmfile-archive': withArchive(
+    state => ({ 'helmfile.yaml': printYaml({ releases: [createRelease(state, { chart: `./${ARCHIVE}` })] }) }),
+    [...LOCAL_FEATURES, 'inlineValues', 'uninstall'],
+  ),
+  'terraform-archive': withArchive(
+    state => ({ 'main.tf': printHelmRelease(state, `chart = "./${ARCHIVE}"`) }),
+    [...LOCAL_FEATURES, 'inlineValues', 'uninstall'],
   ),
   'script-remote': {
     features: REMOTE_FEATURES,

@@ -126,6 +126,15 @@ test('an archive is only read if a file names its chart', async () => {
   assert.deepEqual(Object.keys(await readTexts(cwd)), ['index.yaml', 'deploy.sh', 'dist/web-1.0.0.tgz'])
 })
 
+test.each([
+  ['tar xf data.tgz', 0],
+  ['helm install data data.tgz -n shop', 2],
+])('with a large archive, "%s" gives status %i', async (script, status) => {
+  const cwd = folderWith({ 'account.yaml': ACCOUNT, 'deploy.sh': script, 'data.tgz': '' })
+  truncateSync(join(cwd, 'data.tgz'), INPUT_LIMITS.charts.archiveBytes + 1)
+  assert.equal((await runIn(cwd, ['check'])).status, status)
+})
+
 test('a script above the only configuration adds no group', async () => {
   const cwd = folderWith({ 'deploy.sh': INSTALL, 'a/.whichrule.yaml': '', 'a/account.yaml': ACCOUNT })
   const { groups } = await readFilesToCheck(['.'], terminalIn(cwd))

@@ -1,7 +1,8 @@
 import type { Problem } from '../../api/problem.ts'
+import { isArchive } from '../../base/file-names.ts'
 import { runSync } from '../../base/task.ts'
 import { formatQuantity } from '../../base/wording.ts'
-import { exceedsLimit, mayAddObjects } from '../../cluster/gap.ts'
+import { exceedsLimit, type Gap, mayAddObjects } from '../../cluster/gap.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { OpenGroup } from './group.ts'
@@ -20,7 +21,7 @@ export function failAtExceededLimits(
       .filter(({ path }) => target === undefined || snapshot.nameOf(path) === target)
       .flatMap(({ path, gaps }) =>
         gaps
-          .filter(gap => exceedsLimit(gap) && mayAddObjects(gap))
+          .filter(gap => (exceedsLimit(gap) || needsSkippedArchive(gap, snapshot)) && mayAddObjects(gap))
           .map(({ reason }) => `${snapshot.nameOf(path)} is incomplete without ${reason}.`),
       )
   })
@@ -29,6 +30,11 @@ export function failAtExceededLimits(
   const more = others.length > 0 ? ` Limits also affect ${formatQuantity(others.length, 'more source')}.` : ''
   terminal.fail(`${first}${more} To go on without it, list its folder or file under "ignore" in ${CONFIG_FILE}.`)
 }
+
+/** A skipped archive is not reported when it is read, because only a release shows that it is a chart. */
+const needsSkippedArchive = ({ cause }: Gap, { project }: OpenGroup['snapshot']): boolean =>
+  cause.type === 'unsupported' &&
+  (cause.paths ?? []).some(path => isArchive(path) && project().fileAt(path)?.unreadReason !== undefined)
 
 const RULES_FOR_LIMITS: ReadonlySet<string> = new Set(['yaml/too-large', 'yaml/too-many-problems'])
 

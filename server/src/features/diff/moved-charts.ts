@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import type { ChartCounterpart } from '../../workspace/charts/changed-statements.ts'
+import { type ChartCounterpart, listPackagedFiles } from '../../workspace/charts/changed-statements.ts'
 import { isInsideFolder, toFolderPrefix } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { ChartRelease } from '../../workspace/targets/resource.ts'
@@ -43,9 +43,10 @@ export function findChartCounterpart(
       : findPathInOtherVersion(path, version, snapshots)
   const sharedPaths = new Set(chart.files.map(({ path }) => toOtherPath(path)))
   const otherFiles = charts.at(otherFolder)?.files
+  const packagedFiles = new Map((otherChart ? listPackagedFiles(otherChart) : []).map(file => [file.path, file]))
   return {
     exists: otherFiles !== undefined,
-    textOf: path => fileAt(toOtherPath(path))?.text(),
+    textOf: path => (fileAt(toOtherPath(path)) ?? packagedFiles.get(toOtherPath(path)))?.text(),
     furtherTexts: (otherFiles ?? [])
       .filter(({ path, download }) => !download && path.includes('templates/') && !sharedPaths.has(path))
       .map(file => file.text()),

@@ -1,6 +1,8 @@
 /** Reads a packaged chart. */
 // The build for Node loads worker_threads, which a browser's Worker does not have.
 
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { Gunzip } from 'fflate/browser'
 import { LFS_POINTER_START } from '../../base/git-lfs.ts'
 import { once } from '../../base/memoize.ts'
@@ -98,6 +100,10 @@ function estimateValues(bytes: Uint8Array): number {
 
 const SPACE = 32
 const SIGNS = new Set(new TextEncoder().encode(',[{(|'))
+
+/** Lets a diff see that an archive has changed which cannot be loaded. */
+export const digestOfArchive = (archive: ChartFile | undefined): string =>
+  bytesToHex(sha256(archive?.bytes ?? new Uint8Array()))
 
 const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number; values: number }>()
 

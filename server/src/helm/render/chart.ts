@@ -1,7 +1,14 @@
 import type { RemoteChart } from '../../api/download.ts'
 import type { Task } from '../../base/task.ts'
 import { compareSemanticVersions, parseSemanticVersion } from '../../kubernetes/helm-constraint.ts'
-import { type ChartFiles, createChartLoader, type LoadedChart, loadChartFolder } from '../load/load.ts'
+import {
+  type ChartFiles,
+  createChartLoader,
+  type LoadedChart,
+  type LoadFailure,
+  loadChartArchive,
+  loadChartFolder,
+} from '../load/load.ts'
 import type { Dependency } from '../load/metadata.ts'
 import type { RepositoryBudget } from '../model/repository-budget.ts'
 import type { ChartFile, Release, Rendering } from '../model/types.ts'
@@ -35,7 +42,17 @@ export interface Chart {
 export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefined {
   const loader = createChartLoader(files)
   const rootChart = loadChartFolder(loader, folder, { parents: [], isBorrowed: false })
-  if ('reason' in rootChart) return undefined
+  return 'reason' in rootChart ? undefined : toChart(rootChart, loader)
+}
+
+/** Like `loadHelmChart`, for a .tgz file. Its path takes the place of the chart's folder. */
+export function loadPackagedChart(archive: ChartFile, files: ChartFiles): Chart | LoadFailure {
+  const loader = createChartLoader(files)
+  const rootChart = loadChartArchive(loader, archive)
+  return 'reason' in rootChart ? rootChart : toChart(rootChart, loader)
+}
+
+function toChart(rootChart: LoadedChart, { read, repository }: ReturnType<typeof createChartLoader>): Chart {
   const charts = [rootChart]
   // The loop also visits the appended charts, so it collects subcharts at every depth.
   for (const { subcharts } of charts) charts.push(...subcharts)
@@ -45,7 +62,7 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
     ...subcharts.map(({ name }) => name),
   ]
   return {
-    folder,
+    folder: rootChart.folder,
     name: rootChart.name,
     isLibrary: rootChart.isLibrary,
     subchartFolders: [
@@ -56,9 +73,9 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
     missingSources: charts.flatMap(({ missing }) =>
       [...missing].flatMap(([dependency, { remote }]) => (remote ? { dependency, source: remote } : [])),
     ),
-    files: [...loader.read],
+    files: [...read],
     loaded: rootChart,
-    budget: files.budget,
+    budget: repository.budget,
   }
 }
 

@@ -1,5 +1,6 @@
 /** Evaluates a job once for each way in which it can install its releases. */
 
+import { chartNameOfArchive } from '../../base/archive-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByJson } from '../../base/memoize.ts'
@@ -32,6 +33,7 @@ const describeRelease = ({ chart, name, namespace, values, unknown }: InstalledR
 
 function identifyChart({ release: { chart } }: ReadRelease): string {
   if (chart.type === 'unknown') return ''
+  if (chart.type === 'archive') return chartNameOfArchive(chart.pattern)
   return chart.type === 'remote' ? chart.name : chart.folder
 }
 

@@ -1,9 +1,12 @@
 /** Resolves the chart argument of a helm command. */
 
-import { fileNameOfPath } from '../../base/file-names.ts'
+import { chartNameOfArchive } from '../../base/archive-names.ts'
+import { fileNameOfPath, folderOfPath, isArchive } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { listArchives, toArchiveReference } from '../archives.ts'
 import type { ChartReference } from '../installation.ts'
 import { indexFolders, matchCharts, toAbsolute } from './paths.ts'
 import type { Run } from './programs.ts'
@@ -31,13 +34,24 @@ const findRepositories = memoizeByObject(
     ),
 )
 
-function findPackagedCharts(archive: string, { paths: { files } }: Run): ChartReference | undefined {
-  const name = fileNameOfPath(archive).replace(/(?:-v?(?:\d+\.|\*|\ue010).*|\*?\.tgz)$/s, '')
-  const folders = [...files.chartFolders].filter(folder => {
+/** The folders of the charts that `helm package` would turn into an archive of this name. "" is any name. */
+function findPackagedCharts(name: string, { paths: { files } }: Run): string[] {
+  return [...files.chartFolders].filter(folder => {
     const declared = /^name: *["']?([\w.-]+)/m.exec(files.fileAt(files.join(folder, 'Chart.yaml'))?.text() ?? '')?.[1]
-    return !isKnown(name) || name === '' || name === (declared ?? fileNameOfPath(folder))
+    return name === '' || name === (declared ?? fileNameOfPath(folder))
   })
-  return folders.length > 0 ? { type: 'unknown', folders } : undefined
+}
+
+/** An archive that is left over from an earlier run does not count if this run packages that chart again. */
+function resolveArchive({ chart, folder, start }: ChartArguments, run: Run): ChartReference {
+  const absolute = folderOfPath(chart).startsWith('\ue010') ? chart : toAbsolute(folder, chart)
+  const path = run.paths.resolve(absolute, start) ?? absolute
+  const archive = toArchiveReference(toPlaceholders(path).replaceAll('*', PLACEHOLDER), listArchives(run.paths.files))
+  const name = chartNameOfArchive(chart)
+  const folders = findPackagedCharts(name, run)
+  const isPackagedHere = run.packaged.some(packaged => name === '' || name === packaged.name)
+  const isOwn = folders.length > 0 && (archive.paths.length === 0 || isPackagedHere)
+  return isOwn ? { type: 'unknown', folders } : archive
 }
 
 /** Returns undefined for a local path that is not a chart. */
@@ -58,7 +72,7 @@ export function resolveChartArgument(given: ChartArguments, run: Run, file: Char
     return { type: 'remote', name: fileNameOfPath(url), version: tag, source: parseRemoteArtifact(url, tag) }
   }
   if (chart.includes('://')) return fromRepository()
-  if (chart.endsWith('.tgz')) return findPackagedCharts(chart, run)
+  if (isArchive(chart)) return resolveArchive(given, run)
   const absolute = chart.startsWith('\ue010') ? chart : toAbsolute(folder, chart)
   const path = run.paths.resolve(absolute, start)
   if (path !== undefined && files.chartFolders.has(path)) return { type: 'local', folder: path }

@@ -3,7 +3,7 @@
 import { fileNameOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
-import type { InstalledRelease, Unknown } from '../installation.ts'
+import type { ChartReference, InstalledRelease, Unknown } from '../installation.ts'
 import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
 import { matchFiles, toAbsolute } from './paths.ts'
@@ -24,6 +24,9 @@ export interface ReadRelease {
 const isEncrypted = memoizeByObject((file: ChartFile) => /^sops:/m.test(file.text()))
 const isOn = ({ value, addedBy }: Flag): boolean =>
   addedBy === undefined && isKnown(value) && !/^(?:false|none)$/.test(value)
+
+const isInFiles = (chart: ChartReference): boolean =>
+  chart.type === 'local' || (chart.type === 'archive' && chart.paths.length > 0)
 
 export const toSuffix = (text: string): string =>
   fileNameOfPath(text.trim())
@@ -153,7 +156,7 @@ export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: S
     const chart = resolveChartArgument({ ...given, start }, run, call.origin.file)
     const read = readValues(flags, call, start, run)
     return chart
-      ? [{ chart, ...read, score: (chart.type === 'local' ? 1000 : 0) + read.values.length + (read.split ? 1 : 0) }]
+      ? [{ chart, ...read, score: (isInFiles(chart) ? 1000 : 0) + read.values.length + (read.split ? 1 : 0) }]
       : []
   })
   const [best] = readings.sort((a, b) => b.score - a.score)

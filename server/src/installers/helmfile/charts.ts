@@ -1,5 +1,6 @@
 /** Resolves the field "chart" of a release. */
 
+import { isArchive } from '../../base/file-names.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import { spendCharacters, spendSteps } from '../../helm/model/failure.ts'
 import type { Dict } from '../../helm/model/value.ts'
@@ -45,6 +46,7 @@ export function resolveChart(
   const path = lookup.join(folder, chart)
   if (lookup.isChart(path) || lookup.isFolder(path)) return { type: 'local', folder: path }
   const isRemote = chart.includes('://') || repositories.has(chart.split('/')[0] ?? '')
+  if (isArchive(chart) && !isRemote) return lookup.findArchive(folder, chart)
   if (hasPlaceholder(chart) && !isRemote)
     return {
       type: 'unknown',

@@ -1,6 +1,6 @@
 /** Converts a helm_release to the model of installations. */
 
-import { fileNameOfPath } from '../../base/file-names.ts'
+import { fileNameOfPath, isArchive } from '../../base/file-names.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { ChartReference, InstalledRelease, Unknown } from '../installation.ts'
@@ -21,6 +21,9 @@ function resolveChart(chart: string, repository: string, version: string, { run 
   const folder = paths.map(path => lookup.join(rootFolder, path)).find(path => lookup.isChart(path))
   if (folder !== undefined) return { type: 'local', folder }
   const [path = ''] = paths
+  const archives = paths.filter(isArchive).map(written => lookup.findArchive(rootFolder, written))
+  const archive = archives.find(({ paths }) => paths.length > 0) ?? archives[0]
+  if (archive) return archive
   const isPattern = hasPlaceholder(path) && path.includes('/') && !hasPlaceholder(repository)
   const fitting = isPattern
     ? lookup.matchCharts(path.startsWith(PLACEHOLDER) ? path : lookup.join(rootFolder, path))

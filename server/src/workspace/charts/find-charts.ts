@@ -2,12 +2,12 @@
 
 import type { RemoteChart } from '../../api/download.ts'
 import { CHART_FILE, isChartFile } from '../../base/file-names.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
-import type { ChartFiles } from '../../helm/load/load.ts'
+import type { ChartFiles, LoadFailure } from '../../helm/load/load.ts'
 import type { RepositoryBudget } from '../../helm/model/repository-budget.ts'
-import { type Chart, loadHelmChart } from '../../helm/render/chart.ts'
+import { type Chart, loadHelmChart, loadPackagedChart } from '../../helm/render/chart.ts'
 import type { Downloads } from '../files/downloads.ts'
 import { listPathPrefixes, resolvePath, toFolderPrefix } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -17,6 +17,8 @@ export interface Charts {
   folders: ReadonlySet<string>
   /** Loads the chart in a folder. Returns the same instance until its files change. */
   at(folder: string): Chart | undefined
+  /** Loads a .tgz file. Returns the same chart until the file changes. */
+  packaged(archive: SourceFile): Chart | LoadFailure
   /** Loads a remote chart. Returns undefined if it was not downloaded. */
   downloaded(source: RemoteChart | undefined): Chart | undefined
   /** Checks whether only Helm reads the file. Other files in a chart's folder can be plain manifests. */
@@ -70,6 +72,10 @@ export function findCharts(
   return {
     folders,
     at: folder => (folders.has(folder) || downloads.fileAt(`${folder}/${CHART_FILE}`) ? load(folder) : undefined),
+    packaged: memoizeByObject((archive: SourceFile) => {
+      const chart = loadPackagedChart(archive, source)
+      return 'reason' in chart ? chart : reuse(`chart ${archive.path}`, [budget, ...chart.files], () => chart)
+    }),
     downloaded(remote) {
       const folder = downloads.folderOf(remote)
       return folder === undefined ? undefined : load(folder)

@@ -2,19 +2,22 @@
 
 import type { HclParser } from '../../api/hcl.ts'
 import type { TargetDefinition } from '../../api/target.ts'
+import { chartNameOfArchive } from '../../base/archive-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { concatTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { destinationOf } from '../../cluster/gap.ts'
+import type { Chart } from '../../helm/render/chart.ts'
 import { INSTALLER_READERS } from '../../installers/index.ts'
-import type { DeclaredResource, Installation, InstalledRelease } from '../../installers/installation.ts'
+import type { ChartReference, DeclaredResource, Installation, InstalledRelease } from '../../installers/installation.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
 import { withUnknownWords } from '../charts/template-words.ts'
 import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
+import { loadInstalledArchive } from './installed-archives.ts'
 import {
   buildInstallation,
   findKnownNamespace,
@@ -158,25 +161,35 @@ const listReleaseNames = ({ gaps, releases = [] }: Target): string[] => [
 ]
 
 function listFolders({ chart }: InstalledRelease): readonly string[] {
-  if (chart.type === 'remote') return []
-  return chart.type === 'local' ? [chart.folder] : chart.folders
+  if (chart.type === 'local') return [chart.folder]
+  return chart.type === 'unknown' ? chart.folders : []
 }
 
-function resolveCharts(releases: readonly InstalledRelease[], { charts }: Project): ResolvedRelease[] {
+/** An item is undefined for a chart that is a gap. */
+function loadCharts(release: InstalledRelease, project: Project): (Chart | undefined)[] {
+  const { chart: reference } = release
+  if (reference.type === 'remote') return [project.charts.downloaded(reference.source)]
+  if (reference.type !== 'archive') return listFolders(release).flatMap(folder => project.charts.at(folder) ?? [])
+  const chart = loadInstalledArchive(reference, project)
+  return ['reason' in chart ? undefined : chart]
+}
+
+function nameChart(reference: ChartReference, chart: Chart | undefined): string {
+  if (reference.type === 'remote') return reference.name
+  return chart?.name ?? (reference.type === 'archive' ? chartNameOfArchive(reference.pattern) || 'archive' : '')
+}
+
+function resolveCharts(releases: readonly InstalledRelease[], project: Project): ResolvedRelease[] {
   const counts = new Map<string, number>()
   return releases.flatMap(written => {
     const release = { ...written, values: written.values.map(withUnknownWords) }
     const { chart: reference, name, values } = release
     // A command that only may be for a chart, and has no known values, says nothing about it.
     if (reference.type === 'unknown' && values.length === 0) return []
-    const loaded =
-      reference.type === 'remote'
-        ? [charts.downloaded(reference.source)]
-        : listFolders(release).flatMap(folder => charts.at(folder) ?? [])
-    return loaded
-      .filter(chart => chart?.name !== '' || reference.type === 'local')
+    return loadCharts(release, project)
+      .filter(chart => chart?.name !== '' || reference.type === 'local' || reference.type === 'archive')
       .map(chart => {
-        const chartName = reference.type === 'remote' ? reference.name : (chart?.name ?? '')
+        const chartName = nameChart(reference, chart)
         const key = reference.type === 'unknown' ? chartName : (name ?? chartName)
         const count = (counts.get(key) ?? 0) + 1
         counts.set(key, count)

@@ -5,7 +5,7 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/render/chart.ts'
-import type { Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
+import type { ChartReference, Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
@@ -17,6 +17,7 @@ import { listReleases, withAssumptions } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
 import type { InstallationIdentity, Target } from '../targets/target.ts'
 import type { Applied } from './application.ts'
+import { describeUnreadArchive, listArchivePaths, type UnreadChart } from './installed-archives.ts'
 import { buildManifest } from './installed-manifests.ts'
 import { installChart } from './releases.ts'
 
@@ -32,7 +33,7 @@ interface InstallationContext {
   reuse: Reuse
 }
 
-/** A release with its chart, which is undefined if that is remote and not downloaded. */
+/** A release with its chart, which is undefined if that is remote and not downloaded, or an archive that cannot be loaded. */
 export interface ResolvedRelease {
   release: InstalledRelease
   chart: Chart | undefined
@@ -101,7 +102,12 @@ export const identifyInstallation = ({
   omitsArguments: assumptions.length > 0 && !isTerraformFile(file.path),
   isPublished,
   alternatives,
-  usedPaths: new Set([file.path, ...inputs, ...releases.flatMap(listValuesPaths)]),
+  usedPaths: new Set([
+    file.path,
+    ...inputs,
+    ...releases.flatMap(listValuesPaths),
+    ...releases.flatMap(listArchivePaths),
+  ]),
 })
 
 /** An edit of a file that another installation has too would also open that one. */
@@ -168,11 +174,14 @@ function* buildRelease(resolved: ResolvedRelease, context: InstallationContext):
   const { release, chart, key } = resolved
   const reuse = context.reuse(`release ${key}`, [], createReuse)
   if (!chart) {
-    const files = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
+    const files = [
+      ...release.values.flatMap(layer => ('file' in layer ? layer.file : [])),
+      ...listArchivePaths(release).flatMap(path => context.project.fileAt(path) ?? []),
+    ]
     const inputs = [context.installation.file, ...context.installation.inputs.map(context.project.fileAt), ...files]
     return reuse('gap', [...inputs, context.adopted.has(`${release.namespace}/${key}`)], () => ({
       resources: [],
-      gaps: toRemoteGaps(resolved, context),
+      gaps: toChartGaps(resolved, context),
       files: files.map(({ path }) => path),
     }))
   }
@@ -198,24 +207,35 @@ function* buildRelease(resolved: ResolvedRelease, context: InstallationContext):
   }))
 }
 
-function toRemoteGaps(
+const describeRemoteChart = ({ name, version, source }: Extract<ChartReference, { type: 'remote' }>): UnreadChart => ({
+  why: 'not in these files',
+  name: nameSource({ type: 'chart', name }),
+  cause: { type: 'remote', source },
+  inputs: [versionInput(version), { name: 'chart', text: `${source?.repository}/${name}` }],
+})
+
+function toChartGaps(
   { release, key }: ResolvedRelease,
   { project, adopted, installation }: InstallationContext,
 ): Gap[] {
   const { chart, namespace = 'default', values, unknown, origin } = release
-  if (chart.type !== 'remote') return []
+  if (chart.type !== 'remote' && chart.type !== 'archive') return []
+  const { why, inputs, ...fields } =
+    chart.type === 'remote' ? describeRemoteChart(chart) : describeUnreadArchive(chart, project)
+  // If the archive could be read, a query would fill in the namespace of its release.
+  const isAnywhere = chart.type === 'archive' && findKnownNamespace(release) === undefined
+  const scope = isAnywhere ? IN_ALL_NAMESPACES : scopeOfDestination(namespace)
   return [
     {
       id: `chart of release ${namespace}/${key}`,
-      reason: `the chart of release ${elidePlaceholders(`${namespace}/${key}`)} in ${project.pathFromConfiguration(origin.file.path)} (not in these files)`,
-      name: nameSource({ type: 'chart', name: chart.name }),
+      reason: `the chart of release ${elidePlaceholders(`${namespace}/${key}`)} in ${project.pathFromConfiguration(origin.file.path)} (${why})`,
+      ...fields,
       applicationName: key,
-      cause: { type: 'remote', source: chart.source },
+      ...(isAnywhere && { isForAnyRow: true }),
       // A script often installs a release once, until Flux or Argo CD takes it over. Only a diff then reads this gap.
-      scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scopeOfDestination(namespace),
+      scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scope,
       inputs: [
-        versionInput(chart.version),
-        { name: 'chart', text: `${chart.source?.repository}/${chart.name}` },
+        ...inputs,
         ...inputsOfUnknown(unknown),
         ...inputsOfValues(values),
         ...inputsOfCalls(release, installation),

@@ -1,5 +1,13 @@
 import type { RemoteSource } from '../../api/download.ts'
-import { isGoFile, isKustomization, isScriptFileName, KUSTOMIZATION_FILES, toTypedPath } from '../../base/file-names.ts'
+import {
+  isArchive,
+  isGoFile,
+  isKustomization,
+  isScriptFileName,
+  isTerraformFile,
+  KUSTOMIZATION_FILES,
+  toTypedPath,
+} from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
@@ -201,10 +209,11 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
   const { byFolder, included: includedPaths, patches, disabled: disabledPaths } = index
   const testAssertionPaths = findAssertionFiles(files)
   const looseFiles = files
-    .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path))
+    .filter(({ path }) => !testAssertionPaths.has(path) && !isGoFile(path) && !isArchive(path))
     .filter(({ path, outputOf }) => !outputOf && !includedPaths.has(path) && !charts.isOfChart(path))
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
     .filter(file => !isScriptFileName(toTypedPath(file)))
+    .filter(({ path, unreadReason }) => !isTerraformFile(path) || unreadReason === undefined)
   const looseFilesByFolder = once(() => groupBy(looseFiles, getFolder))
   const plainPaths = new Set(
     looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || disabledPaths.has(file.path) ? [] : file.path)),
