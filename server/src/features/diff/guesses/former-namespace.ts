@@ -3,16 +3,16 @@
  * installed in that namespace, so the chart is compared there instead of in "default".
  */
 
-import { canSelectLabels } from '../../analyzers/network-policy/reads.ts'
-import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
-import type { Task } from '../../base/task.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { type ChartTarget, isChart } from '../../workspace/charts/chart-target.ts'
-import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
-import { listNetworkPolicies } from '../../workspace/target-selection/policies.ts'
-import { readObjectName } from '../../workspace/targets/resource.ts'
-import { appliedObjects } from '../../workspace/targets/target.ts'
-import type { Comparison } from './comparison.ts'
+import { canSelectLabels } from '../../../analyzers/network-policy/reads.ts'
+import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
+import type { Task } from '../../../base/task.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { type ChartTarget, isChart } from '../../../workspace/charts/chart-target.ts'
+import { getClusterPart } from '../../../workspace/snapshot/cluster.ts'
+import { listNetworkPolicies } from '../../../workspace/target-selection/policies.ts'
+import { readObjectName } from '../../../workspace/targets/resource.ts'
+import { appliedObjects } from '../../../workspace/targets/target.ts'
+import type { Comparison } from '../comparison.ts'
 
 /** Returns the comparison in the former namespace and a what-if for the assumed one, or else the comparison as it is. */
 export function* placeInFormerNamespace(comparison: Comparison): Task<[Comparison, ...Comparison[]]> {

@@ -1,11 +1,11 @@
 /** Finds the account of a workload whose installer takes that name from a variable, as in env "ACCOUNT" | default "web". */
 
-import { runSync } from '../../base/task.ts'
-import { type AccountUse, readWorkloadAccount } from '../../cluster/account-use.ts'
-import { installedChartOf, installRelease } from '../../workspace/charts/install.ts'
-import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
-import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { runSync } from '../../../base/task.ts'
+import { type AccountUse, readWorkloadAccount } from '../../../cluster/account-use.ts'
+import { installedChartOf, installRelease } from '../../../workspace/charts/install.ts'
+import { getClusterPart } from '../../../workspace/snapshot/cluster.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
+import { canBecomeText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** Renders the workload's chart again, as if no variable were set. */
 export function findDefaultAccount(use: AccountUse, snapshot: Snapshot): string | undefined {
