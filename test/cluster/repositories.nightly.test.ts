@@ -43,6 +43,13 @@ metadata: {name: ${name}, labels: {app: ${name}}}
 spec: {containers: [{name: main, image: ${name}}]}
 `
 
+const BINDING = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: admins}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+subjects: [{kind: User, name: ada}, {kind: User, name: bob}]
+`
+
 const POLICY = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: web-to-db}
@@ -62,6 +69,7 @@ commit(shop, {
   'remote/kustomization.yaml': 'resources: [https://example.com/role.yaml]\n',
   'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
   'chart/templates/account.yaml': 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: {{ lower "WEB" }}}\n',
+  'admins/binding.yaml': BINDING,
   'tests/db/all.yaml': [pod('web'), pod('db'), POLICY].join('---\n'),
   'right/db_connlist_output.txt': table(5432),
   'wrong/db_connlist_output.txt': table(5433),
@@ -111,7 +119,8 @@ test('A repository passes, also with other output and a much slower run than tho
   // The line comes last, because the first one has the verdict.
   runBefore('explain', `process.on('exit', () => console.log('a new line')); ${busyLoop}`)
   const { status, report } = run([SHOP], '--base', 'HEAD')
-  assert.ok(report.includes('| example/shop | 2 | 2 | 2 | 1 | 10 | 0 |'), report)
+  assert.ok(report.includes('| example/shop | 3 | 2 | 2 | 1 | 10 | 8 | 0 |'), report)
+  assert.match(report, /^## Holders that only HEAD lists\n\nNone\.$/m)
   const [, slowdowns = '', changes = ''] = report.split(/^## (?:Much slower than|Output that differs from) HEAD$/m)
   assert.match(slowdowns, /^whichrule explain .* takes [\d.]+ s of CPU time instead of/m)
   assert.match(changes, /^\+a new line$/m)
@@ -119,10 +128,29 @@ test('A repository passes, also with other output and a much slower run than tho
   assert.equal(status, 0)
 })
 
+test('A holder that only --base lists is reported', () => {
+  const dropFirstHolder = `const write = process.stdout.write.bind(process.stdout)
+    process.stdout.write = text => write(JSON.stringify({ holders: JSON.parse(text).holders.slice(1) }))`
+  runBefore('permissions', dropFirstHolder)
+  const { status, report } = run([SHOP], '--base', 'HEAD')
+  assert.deepEqual(report.match(/^whichrule permissions .*/gm), [
+    'whichrule permissions "become cluster-admin" no longer lists User ada (admins/binding.yaml:5).',
+    'whichrule permissions "get secrets" no longer lists User ada (admins/binding.yaml:5).',
+    'whichrule permissions "list pods" no longer lists User ada (admins/binding.yaml:5).',
+  ])
+  assert.equal(status, 0)
+})
+
 test('Each kind of fault is reported, and the other checks and repositories still run', () => {
   runBefore('diff', "throw new Error('a bug')")
   edit('workspace/kustomize/names.ts', 'prefix + name + suffix', 'name + suffix')
   edit('helm/functions/strings.ts', /\blower: .*/, "lower: defineFunction('s', text => text),")
+  // The lists omit bob, and have a user whom nothing binds.
+  edit(
+    'features/query/permissions.ts',
+    /\bholders: (forAllNames.*),$/m,
+    "holders: $1.map(row => (row.name === 'bob' ? { ...row, name: 'eve' } : row)),",
+  )
   const requests = {
     'default/web -> default/db 5433': 'Allowed',
     'default/web -> default/db 5434': 'Denied',
@@ -149,6 +177,8 @@ test('Each kind of fault is reported, and the other checks and repositories stil
   )
   assert.match(report, /chart chart: ServiceAccount web .metadata.name\n +whichrule: "WEB"\n +real: "web"/)
   assert.match(report, /db: explain default\/web\[Pod\] -> default\/db\[Pod\] TCP 5432\n +whichrule: allowed: true/)
+  assert.match(report, /permissions "get secrets -n default" omits User bob, but whichrule explain .*\n +Allowed/)
+  assert.match(report, /permissions "become cluster-admin" lists User eve, but whichrule explain .*\n +Denied/)
   assert.doesNotMatch(report, /db: reach/)
   assert.equal(status, 1)
 })

@@ -25,6 +25,7 @@ interface Command {
 }
 
 interface Run {
+  readonly stdout: string
   /** Standard output, standard error and the exit status. */
   readonly output: string
   readonly failure: string | undefined
@@ -78,7 +79,7 @@ export function runCommands(repository: Repository, cwd: string, base: string | 
 const isMuchSlower = (before: number, after: number): boolean =>
   after > before * SLOWDOWN.factor && after > before + SLOWDOWN.seconds
 
-function runWhichrule(project: string, args: readonly string[], cwd: string): Run {
+export function runWhichrule(project: string, args: readonly string[], cwd: string): Run {
   const start = cpuTimeOfPrograms()
   const { stdout, stderr, status, signal } = spawnSync(
     process.execPath,
@@ -94,6 +95,7 @@ function runWhichrule(project: string, args: readonly string[], cwd: string): Ru
     },
   )
   return {
+    stdout,
     output: `${stdout}${stderr.replace(PROGRESS_LINE, '')}Exit status: ${status ?? signal}\n`,
     failure: describeFailure(status, stdout, stderr),
     seconds: (cpuTimeOfPrograms() - start) / 1000,

@@ -3,6 +3,8 @@ import type { CommandResults } from './commands.ts'
 
 export interface Result extends CommandResults {
   readonly name: string
+  /** The holders that only the base lists. */
+  readonly vanished: readonly string[]
   /** What was compared. It is absent if an error ended the repository's checks. */
   readonly counts?: Counts
 }
@@ -13,6 +15,7 @@ interface Counts {
   readonly exactObjects: number
   readonly skippedBuilds: number
   readonly connections: number
+  readonly listedVerdicts: number
 }
 
 const COLUMNS: Readonly<Record<string, (result: Result) => string | number | undefined>> = {
@@ -22,6 +25,7 @@ const COLUMNS: Readonly<Record<string, (result: Result) => string | number | und
   'compared in every field': ({ counts }) => counts?.exactObjects,
   'skipped builds': ({ counts }) => counts?.skippedBuilds,
   connections: ({ counts }) => counts?.connections,
+  'verdicts compared with lists': ({ counts }) => counts?.listedVerdicts,
   failures: ({ failures }) => failures.length,
 }
 
@@ -32,6 +36,7 @@ const FENCE = '`````'
 export function formatReport(results: readonly Result[], base: string | undefined): string {
   const failed = results.filter(({ failures }) => failures.length > 0).length
   const comparison = [
+    formatSection(`Holders that only ${base} lists`, 'text', results, ({ vanished }) => vanished),
     formatSection(`Much slower than ${base}`, 'text', results, ({ slowdowns }) => slowdowns),
     formatSection(`Output that differs from ${base}`, 'diff', results, ({ changes }) => changes),
   ]

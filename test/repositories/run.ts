@@ -9,6 +9,9 @@ import { parseArgs } from 'node:util'
 import { cache } from '../../scripts/paths.ts'
 import { NEWEST } from '../../server/src/kubernetes/version.ts'
 import { findSurprises } from '../cluster/differences.ts'
+import { compareHolders } from '../support/agreement/holders.ts'
+import { openFolder } from '../support/agreement/open-folder.ts'
+import { chooseQuestions } from '../support/agreement/rbac-questions.ts'
 import { compareBuilds } from './builds.ts'
 import { buildBase, type Checkout, checkOut } from './checkout.ts'
 import { runCommands } from './commands.ts'
@@ -16,6 +19,7 @@ import { compareConnections } from './connections.ts'
 import { checkFiles } from './files.ts'
 import { nameOf, type Repository, selectRepositories } from './list.ts'
 import { formatReport, type Result } from './report.ts'
+import { findVanishedHolders } from './vanished-holders.ts'
 
 const { values, positionals } = parseArgs({ options: { base: { type: 'string' } }, allowPositionals: true })
 const repositories = selectRepositories(positionals)
@@ -38,10 +42,11 @@ process.exitCode = results.some(({ failures }) => failures.length > 0) ? 1 : 0
 /** Runs all checks. An exception, such as for a repository that no longer exists, only ends the checks of this repository. */
 async function testRepository(repository: Repository): Promise<Result> {
   const name = nameOf(repository)
-  let result: Result = { name, failures: [], changes: [], slowdowns: [] }
+  let result: Result = { name, failures: [], changes: [], slowdowns: [], vanished: [] }
   try {
     const checkout = await checkOut(repository.url, repository.commit, join(cache, 'repositories', name))
-    result = { name, ...runCommands(repository, checkout.folder, base) }
+    result = { ...result, ...runCommands(repository, checkout.folder, base) }
+    if (base !== undefined) result = { ...result, vanished: findVanishedHolders(checkout.folder, base) }
     const { failures, counts } = await testEngine(repository, checkout)
     return { ...result, counts, failures: [...result.failures, ...failures] }
   } catch (error) {
@@ -55,7 +60,13 @@ async function testEngine(repository: Repository, checkout: Checkout): Promise<P
   const builds = await compareBuilds(checkout)
   const connections = repository.connections ? compareConnections(checkout, repository.connections) : undefined
   const differences = [...builds.differences, ...(connections?.differences ?? [])]
-  const failures = [...files.failures, ...findSurprises(differences, repository.knownDifferences ?? [], NEWEST)]
+  const folder = await openFolder(checkout.folder)
+  const holders = folder && compareHolders(folder, chooseQuestions(folder, 2))
+  const failures = [
+    ...files.failures,
+    ...(holders?.violations ?? []),
+    ...findSurprises(differences, repository.knownDifferences ?? [], NEWEST),
+  ]
   if (builds.exact === 0 && builds.total + builds.skipped > 0)
     failures.push('The repository has kustomizations or charts, but no object was compared in every field.')
   const counts = {
@@ -64,6 +75,7 @@ async function testEngine(repository: Repository, checkout: Checkout): Promise<P
     exactObjects: builds.exact,
     skippedBuilds: builds.skipped,
     connections: connections?.total ?? 0,
+    listedVerdicts: holders?.total ?? 0,
   }
   return { failures, counts }
 }
