@@ -12,7 +12,7 @@ import { keyName } from '../yaml/key.ts'
 import { rangeOfSpan } from '../yaml/lines.ts'
 import { createNodeLocator, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
 import { searchedTextOf } from '../yaml/parse/schemas.ts'
-import { isSamePath, type Path } from '../yaml/path.ts'
+import type { Path } from '../yaml/path.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Item, MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
 import { findMappings } from '../yaml/walk.ts'
@@ -191,26 +191,13 @@ function textsAt(root: MappingNode, key: string): string[] {
 }
 
 /** Policies that an object contains as a mapping. */
-function findEmbeddedPolicies(object: KubernetesObject): KubernetesObject[] {
+export function findEmbeddedPolicies(object: KubernetesObject): KubernetesObject[] {
   return HOST_PLACES.flatMap(({ kind, path, implied }) => {
     if (kind !== undefined && kind !== object.kind) return []
     const root = deref(nodeAt(object.root, path))
     if (root?.type !== 'mapping') return []
     const place = { ...object, clusterVersion: versionIn(object.root) ?? object.clusterVersion }
     return [objectOf({ root, path: [...object.path, ...path], typeMeta: implied }, place)]
-  })
-}
-
-/** Like `findEmbeddedPolicies`, for an object that patches have changed. Their values keep their places in the patches. */
-export function findEmbeddedInPatched(host: KubernetesObject): KubernetesObject[] {
-  return findEmbeddedPolicies(host).map(embedded => {
-    const path = embedded.path.slice(host.path.length)
-    const patches = host.patches?.flatMap(patch => {
-      if (isSamePath(patch.path.slice(0, path.length), path)) return { ...patch, path: patch.path.slice(path.length) }
-      const isAround = isSamePath(path.slice(0, patch.path.length), patch.path)
-      return isAround ? { ...patch, path: [], at: [...patch.at, ...path.slice(patch.path.length)] } : []
-    })
-    return createKubernetesObject({ ...embedded, patches })
   })
 }
 

@@ -13,7 +13,7 @@ import type { Participant } from '../../analyzers/contract/reads.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { prefilter } from '../../base/prefilter.ts'
-import type { Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
 import type { ChartTarget } from '../charts/chart-target.ts'
@@ -22,6 +22,7 @@ import { resolvePath } from '../files/paths.ts'
 import { replaceSubjectAccounts } from '../kustomize/names.ts'
 import type { Kustomization } from '../project/kustomization.ts'
 import { listInputPaths, type Project } from '../project/project.ts'
+import { listDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type Resource, readObjectName, withRoot } from '../targets/resource.ts'
 import { isEnabled, isEntryPoint, type Target } from '../targets/target.ts'
@@ -35,6 +36,7 @@ import { hasParticipant, isAccountOrPods, mayHaveParticipant, type Query } from 
  */
 export function* findInstalledBases(snapshot: Snapshot, built: readonly Target[], query: Query): Task<Target[]> {
   const builds = built.filter(target => isEnabled(target) && target.source !== 'files')
+  if (isListOfHolders(query)) return yield* findBasesWithOwnAccounts(snapshot, builds)
   const participants = query.participants.filter(isAccountOrPods)
   if (participants.length === 0) return []
   const isDefinedByBuild = (participant: Participant) =>
@@ -62,6 +64,24 @@ export function* findInstalledBases(snapshot: Snapshot, built: readonly Target[]
     if (candidates.some(participant => definesInNamespace(base, participant))) installedBases.push(base)
   }
   return installedBases.filter(base => !installedBases.some(outer => includesBase(outer, base)))
+}
+
+/** For a list of holders: the outermost bases that move an account into a namespace in which no build has it. */
+function* findBasesWithOwnAccounts(snapshot: Snapshot, builds: readonly Target[]): Task<Target[]> {
+  const project = snapshot.project()
+  const { buildIncluded } = yield* snapshot.targets()
+  const overlays = builds.filter(({ source }) => source === 'kustomization')
+  const kustomizations = listBases(overlays, project)
+  if (kustomizations.every(({ namespace }) => namespace === '')) return []
+  const hasOwnAccount = (base: Target) =>
+    listOwnAccounts(base).some(
+      account =>
+        definesInNamespace(base, account) &&
+        listBases([base], project).some(kustomization => setsNamespaceOf(kustomization, account)) &&
+        !builds.some(target => definesInNamespace(target, account) && !isOperatorBundle(target)),
+    )
+  const bases = (yield* mapTask(kustomizations, buildIncluded)).filter(hasOwnAccount)
+  return bases.filter(base => !bases.some(outer => includesBase(outer, base)))
 }
 
 /** Checks whether a kustomization sets the namespace of a named account or workload. If the request gives none, any fits. */
@@ -94,8 +114,8 @@ const mentionsNamespace = prefilter((kustomization: Kustomization, namespace: st
  * error, a kustomization with an account of that name is moved to the account's namespace.
  */
 export function withMissingAccount(query: Query, targets: readonly Target[], { nameOf }: Snapshot): readonly Target[] {
-  // Every namespace has the account "default".
-  const account = query.participants.find(({ type, name }) => type === 'account' && name !== 'default')
+  if (isListOfHolders(query)) return targets.map(target => withUnprovidedAccounts(target, targets, nameOf))
+  const account = query.participants.find(isOwnAccount)
   if (!account || targets.some(target => providesAccount(target, account))) return targets
   const enabledTargets = targets.map(target =>
     changeIfAccountAppears(target, account, () => enableAccount(target, account, nameOf)),
@@ -104,6 +124,26 @@ export function withMissingAccount(query: Query, targets: readonly Target[], { n
   const isPastedError = query.request && 'wasDenied' in query.request && query.request.wasDenied
   if (isFound || !isPastedError) return enabledTargets
   return targets.map(target => changeIfAccountAppears(target, account, () => moveToAccount(target, account)))
+}
+
+/** Every namespace has the account "default". */
+const isOwnAccount = ({ type, name }: Participant): boolean => type === 'account' && name !== 'default'
+
+const listOwnAccounts = (target: Target): Participant[] =>
+  listDeclaredParticipants(target)
+    .map(({ type, name, namespace }) => ({ type, name, namespace }))
+    .filter(isOwnAccount)
+
+const isListOfHolders = ({ analyzer, request, participants }: Query): boolean =>
+  analyzer === 'rbac' && !request && participants.length > 0 && participants.every(({ type }) => type === 'namespace')
+
+/** A request for an account enables the disabled application that has it. So a list of holders must have that account too. */
+function withUnprovidedAccounts(target: Target, targets: readonly Target[], nameOf: Snapshot['nameOf']): Target {
+  if (isEnabled(target) || !isEntryPoint(target)) return target
+  const account = listOwnAccounts(target).find(
+    declared => hasParticipant(target, declared) && !targets.some(provider => providesAccount(provider, declared)),
+  )
+  return account ? enableAccount(target, account, nameOf) : target
 }
 
 /** An OLM bundle does not count, because it has the account in every namespace, and is not evaluated. */

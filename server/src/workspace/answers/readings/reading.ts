@@ -136,7 +136,8 @@ function chooseEffect<T>(effects: Effects, value: T, known: readonly T[], query:
   if (known.some(each => isSame(each, value))) return undefined
   if (!isAccessQuery(query)) return effects.afterTick
   const word = query.verdictWordOf(value)
-  if (word === 'depends' && !effects.countsUnknown) return undefined
+  // For a path to cluster-admin, "depends" is a possible path, which the list of all paths also shows.
+  if (word === 'depends' && !effects.countsUnknown && !query.followsAccounts) return undefined
   // `allow` tells two denials apart, although they have one verdict.
   if (known.some(each => query.verdictWordOf(each) === word)) return undefined
   return known.every(query.isAllowed) ? effects.afterTick : effects.afterCross
