@@ -87,6 +87,7 @@ export interface InstalledManifest {
   unknown?: Unknown | undefined
 }
 
+/** A resource, or a dynamic block or a condition's branch in a role, binding or policy. */
 export interface DeclaredResource {
   /** The module's folder and the block's labels. */
   id: string
@@ -96,7 +97,7 @@ export interface DeclaredResource {
   /** The block without its labels, comments and layout. */
   definition: string
   /** If it has no instance, what one would apply. */
-  disabled: InstalledManifest | { releaseFingerprint: string } | undefined
+  disabled: InstalledManifest | { fingerprint: string } | undefined
 }
 
 export type ChartReference =

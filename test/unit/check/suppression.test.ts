@@ -16,7 +16,7 @@ function run(marked: string) {
   const lineOf = (offset: number) => text.slice(0, offset).split('\n').length - 1
   const { kept, notes } = applySuppressions(comments, lineOf, problems, {
     rule: problem => problem.rule,
-    line: problem => problem.line,
+    lines: problem => [problem.line],
     text,
     ruleIds: new Set(['audit/one', 'audit/two', 'yaml/syntax', 'suppression/unused']),
   })
@@ -134,7 +134,7 @@ test('very many comments and problems take no time to speak of', () => {
   }))
   const { kept, notes } = applySuppressions(comments, offset => offset / 30, comments, {
     rule: () => 'audit/one',
-    line: ({ start }) => start / 30,
+    lines: ({ start }) => [start / 30],
     text: marked,
     ruleIds: new Set(['audit/one']),
   })

@@ -4,7 +4,7 @@ import { isGoFile, isGoSource } from '../../base/file-names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { isIgnoredInRepository } from '../../workspace/dependents/configurations.ts'
-import { isNamedByScript } from '../../workspace/files/named-by-script.ts'
+import { listScriptLinesNaming } from '../../workspace/files/named-by-script.ts'
 import { isInsideFolder, joinPath, listAncestorFolders, resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -45,13 +45,14 @@ function isOutputOfChart(uri: string, snapshot: Snapshot): boolean {
 }
 
 /**
- * Whether a new file next to a generated one lasts, and is applied with it. A script that names the generated file
- * applies or publishes it alone.
+ * Whether a new file next to a generated one lasts, and is applied with it. A script that names the generated file,
+ * other than to write it, applies or publishes it alone.
  */
 export function canHaveFileBeside(uri: string, snapshot: Snapshot): boolean {
   const workTree = snapshot.settings.findWorkTree?.(uri)
   const name = workTree?.nameOf(uri)
-  return !isInGeneratedFolder(uri, snapshot) && !(workTree && name !== undefined && isNamedByScript(name, workTree))
+  const lines = workTree && name !== undefined ? listScriptLinesNaming(name, workTree) : []
+  return !isInGeneratedFolder(uri, snapshot) && lines.every(line => line.includes('>'))
 }
 
 /** `vendir sync` replaces each folder that a vendir.yml lists, unless it is `manual`. */

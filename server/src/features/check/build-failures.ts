@@ -62,7 +62,7 @@ function locateFailure(gap: Gap): WrittenSpan | undefined {
 }
 
 const REASONS: Partial<Record<Absence, string>> = {
-  missing: 'does not exist',
+  missing: 'does not exist. If it is generated, add it to .gitignore',
   'no kustomization': 'is a folder without a kustomization.yaml',
 }
 

@@ -1,6 +1,8 @@
 import type { Finding } from '../../analyzers/contract/finding.ts'
+import type { Range } from '../../api/text.ts'
+import { isTerraformFile } from '../../base/file-names.ts'
 import { ruleIds } from '../../rules/index.ts'
-import type { StreamDocument } from '../../yaml/document.ts'
+import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import type { LocatedFinding } from './problems.ts'
 import type { SuppressionNote } from './suppression/notes.ts'
@@ -17,12 +19,20 @@ export function applyDisableComments(
     findings,
     {
       rule: ({ finding }) => finding.rule,
-      line: ({ range }) => range.start.line - line,
+      lines: ({ object, range }) =>
+        isTerraformFile(object.uri) ? listLinesOfBlock(range, document) : [range.start.line - line],
       text: document.text,
       ruleIds,
     },
   )
   return { kept: kept.filter(located => isShown(located, kept, findings)), notes: notes.map(toFinding) }
+}
+
+/** In Terraform, a problem covers a whole block. A comment can be above any of its lines, or above its resource. */
+function listLinesOfBlock({ start, end }: Range, { text, lineStarts }: YamlDocument): number[] {
+  const resourceStart = `\n${text}`.lastIndexOf('\nresource', lineStarts[start.line])
+  const ownLines = Array.from({ length: end.line - start.line + 1 }, (_, i) => start.line + i)
+  return resourceStart < 0 ? ownLines : [lineAt(lineStarts, resourceStart), ...ownLines]
 }
 
 /** A fallback takes the place of the finding that a comment accepts, so that a rule still reports one finding of an object. */

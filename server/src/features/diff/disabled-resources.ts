@@ -49,8 +49,8 @@ function* listResources({ project, settings }: Snapshot): Task<InstalledDeclarat
 function findEffect(resource: InstalledDeclaration, snapshot: Snapshot): Effect | undefined {
   const { id, definition, disabled } = resource
   if (!disabled) return undefined
-  if ('releaseFingerprint' in disabled)
-    return { resource, signature: definition, inputs: [{ name: 'release', text: disabled.releaseFingerprint }] }
+  if ('fingerprint' in disabled)
+    return { resource, signature: definition, inputs: [{ name: 'block', text: disabled.fingerprint }] }
   const objects = readManifestObjects(disabled, snapshot.project())?.map(({ object }) => object)
   if (!objects || objects.some(isDecidingKind)) {
     const { content, unknown } = disabled

@@ -160,10 +160,14 @@ function* queryMergedList<R extends Entry, Default>(
     shown.value.rows,
     otherResults.flatMap(({ value }) => value.rows),
   )
-  const rowConditions = otherResults.length > 0 ? [describeRowCondition(shown)] : []
+  // A base is rarely applied next to its overlay. It adds its own entries, but casts no doubt on the others.
+  const isBase = ({ cluster }: Row<unknown>) =>
+    cluster.targets.some(({ source, path }) => source === 'kustomization' && snapshot.project().isIncluded(path))
+  const likelyRows = answer.rows.filter(row => isBase(shown) || !isBase(row))
+  const rowConditions = otherResults.some(row => likelyRows.includes(row)) ? [describeRowCondition(shown)] : []
   const provenance = yield* answer.provenance()
   return {
-    rows: (otherResults.length > 0 ? withTargets(entries, answer.rows) : entries).map(
+    rows: (otherResults.length > 0 ? withTargets(entries, answer.rows, likelyRows) : entries).map(
       createRangeAdder(settings.locate),
     ),
     byDefault,
@@ -215,12 +219,18 @@ function createListQuestion<R extends Entry, Default>(
 const serializeEntry = (entry: Entry): string =>
   JSON.stringify(entry, (key, value) => (key === 'object' || key === 'at' ? undefined : value))
 
-/** Adds `onlyIn`, the names of the clusters that have the entry, to each entry that some clusters lack. */
-function withTargets<R extends Entry>(entries: readonly R[], rows: readonly Row<{ rows: readonly R[] }>[]) {
-  const lists = rows.map(({ name, value }) => ({ name, meanings: new Set(value.rows.map(serializeEntry)) }))
+type ListRow<R> = Row<{ rows: readonly R[] }>
+
+/** Adds `onlyIn`, the names of the clusters that have the entry, to each entry that one of the likely clusters lacks. */
+function withTargets<R extends Entry>(
+  entries: readonly R[],
+  rows: readonly ListRow<R>[],
+  likely: readonly ListRow<R>[],
+) {
+  const lists = rows.map(row => ({ row, meanings: new Set(row.value.rows.map(serializeEntry)) }))
   return entries.map((entry): R & { onlyIn?: string[] } => {
-    const onlyIn = lists.filter(({ meanings }) => meanings.has(serializeEntry(entry))).map(({ name }) => name)
-    return onlyIn.length < lists.length ? { ...entry, onlyIn } : entry
+    const having = lists.filter(({ meanings }) => meanings.has(serializeEntry(entry))).map(({ row }) => row)
+    return likely.every(row => having.includes(row)) ? entry : { ...entry, onlyIn: having.map(({ name }) => name) }
   })
 }
 

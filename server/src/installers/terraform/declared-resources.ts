@@ -2,21 +2,23 @@
 
 import { folderOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import type { Span } from '../../yaml/tree.ts'
 import type { DeclaredResource } from '../installation.ts'
-import { type FileScope, listNestedBlocks, readAttributes, typeOfBlock } from './blocks.ts'
-import type { Block } from './hcl/syntax.ts'
+import { type FileScope, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
+import type { Block, Conditional, Expression } from './hcl/syntax.ts'
 import { fingerprintOf, type HclValue } from './hcl/values.ts'
 import { readTerraformManifest } from './manifests.ts'
 import type { ResourceInstance } from './resources.ts'
 
 const sortByName = <T>(entries: Iterable<readonly [string, T]>) => [...entries].sort(([a], [b]) => (a < b ? -1 : 1))
 
-const serializeBody = memoizeByObject(({ attributes, blocks }: Block): string =>
-  JSON.stringify([attributes, blocks], (key, value: unknown) => {
+const serialize = (syntax: unknown): string =>
+  JSON.stringify(syntax, (key, value: unknown) => {
     if (key === 'start' || key === 'end') return undefined
     return value instanceof Map ? sortByName(value) : value
-  }),
-)
+  })
+
+const serializeBody = memoizeByObject(({ attributes, blocks }: Block) => serialize([attributes, blocks]))
 
 const evaluateBlock = (block: Block, scope: FileScope): HclValue => [
   readAttributes(block, scope),
@@ -28,18 +30,72 @@ const evaluateBlock = (block: Block, scope: FileScope): HclValue => [
 /** Evaluating it also records the files that it reads, so that these do not count as plain manifests. */
 const readDisabled = (resource: ResourceInstance): DeclaredResource['disabled'] =>
   resource.type === 'helm_release'
-    ? { releaseFingerprint: fingerprintOf(evaluateBlock(resource.block, resource.scope)) }
+    ? { fingerprint: fingerprintOf(evaluateBlock(resource.block, resource.scope)) }
     : readTerraformManifest(resource)
 
-export function declareResource(resource: ResourceInstance): DeclaredResource | undefined {
-  const { address, block, origin, presence } = resource
+/** The provider's types for roles, bindings and network policies. */
+const POLICY_TYPE = /_(?:role|role_binding|network_policy)(?:_v1)?$/
+
+export function listDeclarationsOf(resource: ResourceInstance): DeclaredResource[] {
+  const { type, address, block, origin, presence, scope } = resource
   const disabled = presence === false ? readDisabled(resource) : undefined
-  if (presence === false && !disabled) return undefined
-  return {
+  if (presence === false && !disabled) return []
+  const declared = {
     id: `${folderOfPath(origin.file.path)} ${block.labels.join('.')}`,
     address: address.replace(/\[.*?\]/g, ''),
     origin,
     definition: serializeBody(block),
     disabled,
   }
+  return [declared, ...(!disabled && POLICY_TYPE.test(type) ? declareOptionalParts(block, scope, declared) : [])]
 }
+
+/** A dynamic block without items is a rule, subject or peer that is turned off. So is the branch that a condition does not take. */
+function declareOptionalParts(parent: Block, scope: FileScope, resource: DeclaredResource): DeclaredResource[] {
+  const blocks = parent.blocks.filter(({ type }) => type !== 'metadata')
+  return blocks.flatMap(block => {
+    const items = listNestedBlocks({ ...parent, blocks: [block] }, typeOfBlock(block), scope)
+    const nested = items.flatMap(item => [
+      ...declareBranches(item.block, item.scope, resource),
+      ...declareOptionalParts(item.block, item.scope, resource),
+    ])
+    if (block.type !== 'dynamic') return nested
+    const key = `${typeOfBlock(block)} ${serialize(block.attributes.get('for_each'))}`
+    const value = items.length > 0 ? undefined : evaluateBlock(block, scope)
+    return [declarePart(resource, { key, span: block, definition: serializeBody(block), value }), ...nested]
+  })
+}
+
+function declareBranches({ attributes }: Block, scope: FileScope, resource: DeclaredResource): DeclaredResource[] {
+  return [...attributes].flatMap(([name, span]) => {
+    const evaluate = (value: Expression) =>
+      readAttribute({ attributes: new Map([[name, { ...span, value }]]), blocks: [] }, name, scope)
+    return listConditionals(span.value).flatMap(({ condition, ifTrue, ifFalse }) => {
+      const outcome = evaluate(condition)
+      return [ifTrue, ifFalse].map(branch => {
+        const key = `${name} ${serialize(condition)} ${branch === ifTrue}`
+        const value = outcome === (branch !== ifTrue) ? evaluate(branch) : undefined
+        return declarePart(resource, { key, span, definition: serialize(branch), value })
+      })
+    })
+  })
+}
+
+/** A conditional inside another one, or inside a loop, counts as a part of that. */
+function listConditionals(expression: Expression): Conditional[] {
+  if (expression.type === 'conditional') return [expression]
+  if (expression.type === 'call') return expression.args.flatMap(listConditionals)
+  return expression.type === 'tuple' ? expression.items.flatMap(listConditionals) : []
+}
+
+/** `value` is undefined unless the part is turned off. */
+const declarePart = (
+  { id, address, origin }: DeclaredResource,
+  { key, span, definition, value }: { key: string; span: Span; definition: string; value: HclValue | undefined },
+): DeclaredResource => ({
+  id: `${id} ${key}`,
+  address: `${address} ${key}`,
+  origin: { file: origin.file, start: span.start, end: span.end },
+  definition,
+  disabled: value === undefined ? undefined : { fingerprint: fingerprintOf(value) },
+})

@@ -12,7 +12,7 @@ import type { Installation, InstallerFiles, Unknown } from '../installation.ts'
 import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { findApplyCommands } from './apply-commands.ts'
-import { declareResource } from './declared-resources.ts'
+import { listDeclarationsOf } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
 import { findScriptVariables, type OutsideVariable } from './outside-variables.ts'
@@ -74,7 +74,7 @@ function evaluateRoot(
     manifests: ofAlias
       .filter(({ type, presence }) => type !== 'helm_release' && type !== 'module' && presence !== false)
       .flatMap(resource => readTerraformManifest(resource) ?? []),
-    declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(resource => declareResource(resource) ?? []),
+    declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(listDeclarationsOf),
     unread,
   }))
 }

@@ -129,8 +129,11 @@ export function findAssumedGaps<T>({ cluster, value }: Row<T>, query: SnapshotQu
 /** Returns the assumption of a definite RBAC denial: a chart or repository binds no account of another namespace. */
 export function describeIgnoredGaps<T>(rows: readonly Row<T>[], query: SnapshotQuery<T>): string[] {
   if (query.analyzer.id !== 'rbac' || query.isObserved || !rows.every(isDefinite)) return []
+  // Such a path may lead into an unread source, so nothing is assumed about that.
+  const isPossiblePath = (value: T) =>
+    query.type === 'api' && query.followsAccounts === true && query.verdictWordOf(value) === 'depends'
   const ignoredGaps = rows
-    .filter(({ value }) => !isFinalValue(query, value))
+    .filter(({ value }) => !isFinalValue(query, value) && !isPossiblePath(value))
     .flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps))
     .filter(mayAddObjects)
     .filter(({ scope }) => !scope.accounts && canScopeHold(scope, { kinds: ['ClusterRoleBinding'] }))

@@ -1,7 +1,7 @@
 /** Tells a path that a build lacks by mistake from one that is created before the build. */
 
 import { KUSTOMIZATION_FILES } from '../../base/file-names.ts'
-import { isNamedByScript } from './named-by-script.ts'
+import { listScriptLinesNaming } from './named-by-script.ts'
 import { listAncestorFolders, resolvePath } from './paths.ts'
 import type { WorkTreeSettings } from './work-tree.ts'
 
@@ -20,6 +20,6 @@ export function findAbsence(path: string, { findWorkTree }: WorkTreeSettings): A
   if (states.includes('ignored')) return 'ignored'
   // A generator such as controller-gen is given the folder of its output.
   const absent = [...names, ...listAncestorFolders(name).filter(folder => workTree.lookUp(folder) === 'missing')]
-  if (absent.some(each => isNamedByScript(each, workTree))) return 'scripted'
+  if (absent.some(each => listScriptLinesNaming(each, workTree).length > 0)) return 'scripted'
   return isFolder ? 'no kustomization' : 'missing'
 }

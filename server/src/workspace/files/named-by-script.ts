@@ -2,29 +2,48 @@
 
 import { isInstallerFileName, isKustomization, isYamlFileName, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { resolvePath } from './paths.ts'
 import type { SourceFile } from './source-file.ts'
 import type { WorkTree } from './work-tree.ts'
 
-/** Pipelines and task runners keep their commands in YAML without an apiVersion. */
+/** Pipelines and task runners keep their commands in such fields. */
+const COMMAND_FIELD = /^[ -]*(?:run|\w*script|cmds?|commands?|bash|shell):/m
+
 const isScript = (file: SourceFile): boolean =>
   isInstallerFileName(toTypedPath(file)) ||
-  /(?:^|\/)(?:package\.json|Dockerfile)$/.test(file.path) ||
-  (isYamlFileName(file.path) && !isKustomization(file.path) && !/^apiVersion:/m.test(file.text()))
+  /(?:^|\/)package\.json$|\.(?:[cm]?js|rb)$/.test(file.path) ||
+  (isYamlFileName(file.path) && !isKustomization(file.path) && COMMAND_FIELD.test(file.text()))
 
 const listScripts = memoizeByObject((workTree: WorkTree) => workTree.scan().files.filter(isScript))
 
-export function isNamedByScript(name: string, workTree: WorkTree): boolean {
+/** Lists the lines that name a path of the work tree. A word does not count if it names another file that exists. */
+export function listScriptLinesNaming(name: string, workTree: WorkTree): string[] {
   const steps = name.split('/')
-  return listScripts(workTree).some(file => {
-    const lines = file.text().includes(steps.at(-1) ?? '') ? file.text().split('\n') : []
-    const words = lines.filter(line => !/^\s*#/.test(line)).flatMap(line => line.split(/[\s"'`=<>;,:|&]+/))
-    return words.some(word => canMeanPath(word, steps))
+  const lastStep = steps.at(-1) ?? ''
+  return listScripts(workTree).flatMap(script => {
+    const namesOtherFile = (word: string) =>
+      [resolvePath(script.path, `../${word}`), resolvePath(word)].some(
+        path => path !== name && ['file', 'folder'].includes(workTree.lookUp(path) ?? ''),
+      )
+    const lines = script.text().includes(lastStep) ? script.text().split('\n') : []
+    return lines
+      .filter(line => line.includes(lastStep))
+      .filter(line => listPathWords(line).some(word => canMeanPath(word, steps) && !namesOtherFile(word)))
   })
 }
 
-/** A script can run in any folder, so only the steps after its last variable or ".." count. A plain word is no path. */
+/** A download gets the last step of its URL as its name. A word without "." or "/" is only a path after an option or mkdir. */
+function listPathWords(line: string): string[] {
+  const code = line.replace(/(?:^|\s)#.*/, '').replace(/^[ -]*[\w.-]+:(?= |$)/, '')
+  const words = code.replace(/\w+:\/\/\S*\/([^\s/"']+?)(?:\.git)?(?=$|[\s"'])/g, './$1').split(/[\s"'`=<>;,:|&]+/)
+  return words
+    .map(word => word.replace(/^\w*\(|[/)]+$/g, ''))
+    .filter((word, i) => /[./]/.test(word) || /^(?:-|mkdir$)/.test(words[i - 1] ?? ''))
+}
+
+/** A script can run in any folder, so only the steps after its last variable or ".." count. */
 function canMeanPath(word: string, steps: readonly string[]): boolean {
-  const written = word.replace(/^\(|[/)]+$/g, '').split('/')
+  const written = word.split('/')
   const known = written.slice(written.findLastIndex(step => /^\.{0,2}$|[$(){}%*]/.test(step)) + 1)
-  return /[./]/.test(word) && known.length > 0 && known.join('/') === steps.slice(-known.length).join('/')
+  return known.length > 0 && known.join('/') === steps.slice(-known.length).join('/')
 }

@@ -30,12 +30,12 @@ export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly
 /** One argument of --set can have several assignments: a=1,b=2. */
 const NEXT_ASSIGNMENT = /(?<!\\),(?=[\w.\\[\]/-]+=[^=])/
 
-/** A comma after a text can be a part of a password, so the later keys are not shown. */
+/** A comma after a text can be a part of a password, so a later key is only shown if it has a boolean. */
 function inputsOfSetArgument(argument: string): GapInput[] {
   const inputs = argument.split(NEXT_ASSIGNMENT).map(text => ({ name: text.replace(/[=[].*/s, ''), text }))
-  const firstText = inputs.findIndex(({ text }) => !/^[^=]*=(?:true|false)$/.test(text))
-  const shownName = `the rest of --set ${inputs[firstText]?.name}`
-  return inputs.map((input, index) => (firstText >= 0 && index > firstText ? { ...input, shownName } : input))
+  const [firstText, ...laterTexts] = inputs.filter(({ text }) => !/^[^=]*=(?:true|false)$/.test(text))
+  const shownName = `a key after ${firstText?.name} in the same --set`
+  return inputs.map(input => (laterTexts.includes(input) ? { ...input, shownName } : input))
 }
 
 export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {

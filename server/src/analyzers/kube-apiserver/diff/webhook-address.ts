@@ -24,21 +24,21 @@ export function diffWebhookAddress(compared: Compared): DiffDraft {
   const { before, after } = mapVersions(version => readAddress(version, compared))
   if (!before || !after || before.url === after.url) return {}
   const causes = compared.changes.causes([after])
-  const [oldHost, host] = [readHost(before.url), readHost(after.url)]
-  if (oldHost === undefined || host === undefined)
+  const [oldOrigin, origin] = [readOrigin(before.url), readOrigin(after.url)]
+  if (oldOrigin === undefined || origin === undefined)
     return { notCompared: [{ reason: 'the address of the audit webhook, which is not a plain URL', cause: causes[0] }] }
   const effect =
-    host === oldHost
-      ? `Events are now sent to another URL on ${host}.`
-      : `Events are now sent to ${host}. Before, they were sent to ${oldHost}.`
+    origin === oldOrigin
+      ? `Events are now sent to another URL on ${origin}.`
+      : `Events are now sent to ${origin}. Before, they were sent to ${oldOrigin}.`
   return { auditFlags: [{ flag: FLAG, effect, logs: 'elsewhere', causes }] }
 }
 
 /** The rest of a URL can have a token. */
-function readHost(url: string): string | undefined {
+function readOrigin(url: string): string | undefined {
   const address = url.includes('://') ? url : `https://${url}`
   const hasAmbiguousHost = hasPlaceholder(variablesToPlaceholders(url)) || hasAmbiguousLogin(address)
-  return !hasAmbiguousHost && URL.canParse(address) ? new URL(address).host : undefined
+  return !hasAmbiguousHost && URL.canParse(address) ? new URL(address).origin : undefined
 }
 
 function readAddress(version: Version, compared: Compared): Address | undefined {

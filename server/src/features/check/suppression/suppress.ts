@@ -5,7 +5,8 @@ import { notesOnComment, notesOnRule, type SuppressionEntry, type SuppressionNot
 /** Accessors for the caller's problem type. Line numbers must match those of `lineOf`. */
 interface Suppressible<P> {
   rule(problem: P): string
-  line(problem: P): number
+  /** A comment above any of these lines disables the problem. */
+  lines(problem: P): readonly number[]
   /** The document's text, to which the comments' offsets refer. */
   text: string
   /** All rule ids. */
@@ -47,7 +48,7 @@ const suppressionKey = (rule: string, line: number | undefined): string => `${ru
 function isSuppressed<P>(problem: P, entries: EntryTable, describe: Suppressible<P>): boolean {
   const rule = describe.rule(problem)
   if (cannotBeDisabled(rule)) return false
-  const hits = [entries.get(suppressionKey(rule, describe.line(problem))), entries.get(suppressionKey(rule, undefined))]
+  const hits = [...describe.lines(problem), undefined].map(line => entries.get(suppressionKey(rule, line)))
   for (const hit of hits) if (hit) hit.used = true
   return hits.some(hit => hit !== undefined)
 }

@@ -3,7 +3,7 @@
  * installed in that namespace, so the chart is compared there instead of in "default".
  */
 
-import { canSelectLabels } from '../../../analyzers/network-policy/reads.ts'
+import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
 import type { Task } from '../../../base/task.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -27,8 +27,10 @@ export function* placeInFormerNamespace(comparison: Comparison): Task<[Compariso
   // The new namespace may be spelled out too.
   if (!moved.every(policy => placedKeys.has(identify(policy)))) return [comparison]
 
-  // If the chart is installed elsewhere, the former namespace has none of its pods.
-  const unused = listNetworkPolicies(before).filter(policy => moved.includes(policy))
+  // If the chart is installed elsewhere, the former namespace has none of its pods. A default deny there also covered others.
+  const unused = listNetworkPolicies(before).filter(
+    policy => moved.includes(policy) && requiresLabel(policy) && selectsWorkload(policy, after),
+  )
   const elsewhere = { ...before, resources: before.resources.filter(({ object }) => !unused.includes(object)) }
   const name = [comparison.variant?.name ?? [], `namespace ${after.namespace}`].flat().join(' and ')
   return [
@@ -55,11 +57,16 @@ function listMovedPolicies(before: ChartTarget, after: ChartTarget): KubernetesO
   })
 }
 
+const listWorkloads = (chart: ChartTarget) => appliedObjects(chart).flatMap(object => getClusterPart(object).workloads)
+
+const selectsWorkload = (policy: KubernetesObject, chart: ChartTarget): boolean =>
+  listWorkloads(chart).some(({ labels }) => canSelectLabels(policy, labels))
+
 /** A policy for the pods of another chart, or for pods that stay behind, really leaves them. */
 function areForOwnPods(moved: readonly KubernetesObject[], chart: ChartTarget, formerNamespace: string): boolean {
-  const workloads = appliedObjects(chart).flatMap(object => getClusterPart(object).workloads)
+  const workloads = listWorkloads(chart)
   if (workloads.some(({ namespace }) => namespace === formerNamespace)) return false
   const networkPolicies = moved.filter(({ kind = '' }) => !ROLES_AND_BINDINGS.includes(kind))
   if (workloads.length === 0 || networkPolicies.length === 0) return true
-  return networkPolicies.some(policy => workloads.some(({ labels }) => canSelectLabels(policy, labels)))
+  return networkPolicies.some(policy => selectsWorkload(policy, chart))
 }

@@ -60,7 +60,8 @@ export function createOneSidedPodsTest(context: Context): NonNullable<Compared['
     const mayOwn = (owner: Owner) => canOwn(owner, pods, isNameOrComponent)
     // A policy that selected them before shows that they existed.
     const isNewSelector = pods.selectedBy && !objects.before.includes(pods.selectedBy)
-    return Boolean(isNewSelector) && listCharts().after.some(mayOwn) && !listOwners().before.some(mayOwn)
+    if (!isNewSelector || !listCharts().after.some(mayOwn) || listOwners().before.some(mayOwn)) return false
+    return !listResources().before.some(object => canOwn(readObjectName(object), pods))
   }
   return pods => {
     if (areRemoved(pods)) return 'after'
