@@ -10,6 +10,7 @@ import { readDocumentRequests } from '../../request/document/parse.ts'
 import { listLogRecords, parseJsonObject } from '../../request/document/split-log.ts'
 import { readJsonFlow } from '../../request/flow/json.ts'
 import { readHubbleFlows } from '../../request/flow/parse.ts'
+import { LINE_VERBS } from '../../request/line/verb-line.ts'
 import type { JsonObject } from '../../request/model/value.ts'
 import { isErrorText, parseRequest } from '../../request/parse-request.ts'
 import { parseFileDescriptor } from '../arguments/arguments.ts'
@@ -43,10 +44,9 @@ export async function separateLogs(
   return { logs: [...logs], paths }
 }
 
-/** Scripts, values and charts can quote requests and errors. A pipe can only be read once. */
+/** Scripts and programs can quote requests and errors. A pipe can only be read once. */
 function mayBeLog(word: string, { cwd }: Terminal): boolean {
-  if (isYamlFileName(word) || isInstallerFileName(word) || isGoFile(word) || /\.(?:tgz|tar\.gz)$/.test(word))
-    return false
+  if (isInstallerFileName(word) || isGoFile(word)) return false
   return parseFileDescriptor(word) === undefined && isFile(resolve(cwd, word))
 }
 
@@ -67,9 +67,11 @@ async function readContent(file: string, option: LogOption, terminal: Terminal):
       const text = part.toString()
       if (isEmpty && text.startsWith('#!')) return 'input'
       for (const { start, end } of listLogRecords(text)) {
-        isEmpty = false
-        const content = classifyRecord(text.slice(start, end).trim(), option)
+        const record = text.slice(start, end).trim()
+        if (record.startsWith('#')) continue
+        const content = isEmpty ? classifyFirstRecord(record, file, option) : classifyRecord(record, option)
         if (content !== 'other') return content
+        isEmpty = false
       }
     }
   } catch (error) {
@@ -77,6 +79,7 @@ async function readContent(file: string, option: LogOption, terminal: Terminal):
   } finally {
     terminal.progress('')
   }
+  if (isYamlFileName(file)) return 'input'
   return isEmpty ? 'log' : 'other'
 }
 
@@ -84,8 +87,22 @@ async function readContent(file: string, option: LogOption, terminal: Terminal):
 const isJsonManifest = (json: JsonObject): boolean =>
   'apiVersion' in json && json.kind !== 'Event' && ('metadata' in json || 'rules' in json)
 
+/** A key, an item, a document marker or a template action. */
+const YAML_START = /^(?:[^\s{]+:(?:\s|$)|-|\{\{)/
+
+/** Values and charts can quote requests and errors, so only the start of a YAML file counts. */
+function classifyFirstRecord(text: string, file: string, option: LogOption): Content {
+  const isYaml = isYamlFileName(file)
+  if (isYaml && YAML_START.test(text)) return 'input'
+  const content = classifyRecord(text, option)
+  if (content !== 'other') return content
+  // A request with a mistake must be reported, like one in the first file.
+  if (option === 'requests' && (LINE_VERBS.has(text.split(/\s/, 1)[0] ?? '') || /^kubectl |\s--as[ =]/.test(text)))
+    return 'log'
+  return isYaml ? 'input' : 'other'
+}
+
 function classifyRecord(text: string, option: LogOption): Content {
-  if (text.startsWith('#')) return 'other'
   const json = parseJsonObject(text)
   const document = json && readDocumentRequests(json)
   const isRequest = document !== undefined && 'requests' in document
