@@ -3,10 +3,9 @@
  * thousands of them, and an archive need not be a chart.
  */
 
-import { fileNameOfPath } from './file-names.ts'
+import { fileNameOfPath, isArchive } from './file-names.ts'
 
-/** A chart repository's index lists its archives like this, or by their URLs. */
-const INDEX_ITEM = /^\s*- [\w.+/-]+\.tgz\s*$/
+const EXTENSION = /\.(?:tgz|tar\.gz)/
 const URL = /\b[a-z]{2,9}:\/\/\S*/g
 
 /** A variable, a template action or a wildcard. */
@@ -14,23 +13,33 @@ const COMPUTED = /\$?\{\{[^{}]{0,200}\}\}|\$\{[^{}]{0,200}\}|\$\([^()]{0,200}\)|
 
 /** Returns the chart's name in "packages/shop-1.2.0.tgz", or in "shop-*.tgz". It is "" if the name is computed. */
 export const chartNameOfArchive = (path: string): string =>
-  fileNameOfPath(path).replace(/-?[*\ue000\ue010].*|-v?\d+\.\d.*|\.tgz$/s, '')
+  fileNameOfPath(path).replace(/-?[*\ue000\ue010].*|-v?\d+\.\d.*|\.(?:tgz|tar\.gz)$/s, '')
 
-/** Lists how the names of the archives in a text start. They have no version, so that a diff has the earlier one too. */
-export function listArchivePrefixes(text: string): string[] {
-  if (!text.includes('.tgz')) return []
-  const prefixes = text
+/** A command substitution that names an archive, as $(ls *.tgz) does, keeps its words. */
+const maskComputed = (part: string): string =>
+  EXTENSION.test(part) ? ` ${part.slice(2).replace(COMPUTED, '*')} ` : '*'
+
+/** Lists the paths of the archives in a text, with "*" for each computed part. */
+export const listArchivePatterns = (text: string): string[] =>
+  text
     .split('\n')
-    .filter(line => line.includes('.tgz') && !INDEX_ITEM.test(line))
+    .filter(line => EXTENSION.test(line))
     .flatMap(
       line =>
         line
           .replace(URL, '')
-          .replace(COMPUTED, '*')
-          .match(/[\w.+*-]+/g) ?? [],
+          .replace(COMPUTED, maskComputed)
+          .match(/[\w.+*/-]+/g) ?? [],
     )
-    .filter(word => word.endsWith('.tgz'))
-    .map(word => chartNameOfArchive(word).replace(/-v?[\d.]*$/, ''))
+    .filter(isArchive)
+
+/** A chart repository's index lists all of its archives, and installs none. */
+const isRepositoryIndex = (text: string): boolean => /^entries:/m.test(text) && /^[ -]+urls:/m.test(text)
+
+/** Lists how the names of the archives in a text start. They have no version, so that a diff has the earlier one too. */
+export function listArchivePrefixes(text: string): string[] {
+  if (!EXTENSION.test(text) || isRepositoryIndex(text)) return []
+  const prefixes = listArchivePatterns(text).map(word => chartNameOfArchive(word).replace(/-v?[\d.]*$/, ''))
   const mayInstall = /helm|chart/i.test(text)
   return [...new Set(prefixes)].filter(prefix => prefix !== '' || mayInstall)
 }

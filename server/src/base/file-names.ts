@@ -148,8 +148,8 @@ export const isTerraformVariablesFile = (path: string): boolean => /\.tfvars(?:\
 /** A file in the syntax of HCL. */
 export const isTerraformFile = (path: string): boolean => /\.(?:tf|tofu|tfvars)$/.test(path)
 
-/** Helm packages a chart as NAME-VERSION.tgz. */
-export const isArchive = (path: string): boolean => path.endsWith('.tgz')
+/** Helm packages a chart as NAME-VERSION.tgz, and also installs a .tar.gz file. */
+export const isArchive = (path: string): boolean => /\.(?:tgz|tar\.gz)$/.test(path)
 
 /** A file that can say how a chart is installed, or be that chart, and is not named like a manifest. It is only read as context. */
 export const isInstallerFileName = (path: string): boolean =>
@@ -160,7 +160,7 @@ export const isInstallerFileName = (path: string): boolean =>
 
 /** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
 export const INSTALLER_FILES_GLOB =
-  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars,*.tgz}'
+  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars,*.tgz,*.tar.gz}'
 
 /** The "scripts" of a package.json are shell commands. */
 const isPackageFile = (path: string): boolean => /(?:^|[/\\])package\.json$/.test(path)

@@ -1,6 +1,6 @@
 /** Tools such as Skaffold, Tilt and Jenkins are not evaluated. If one of them sets values for a local chart, these are unknown. */
 
-import { folderOfPath, toTypedPath } from '../base/file-names.ts'
+import { folderOfPath, isArchive, toTypedPath } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { ChartFile } from '../helm/model/types.ts'
@@ -78,7 +78,7 @@ function listLocalReleases({ file, tool, releases }: ToolFile, files: InstallerF
 function findPossibleCharts(path: string, { chartFolders }: InstallerFiles, findMentioned: () => string[]): string[] {
   const tail = path.replace(/^(?:\.{0,2}\/|\ue000\/)+|\/+$/g, '')
   if (path.includes('://')) return []
-  if (/^[.\ue000]*$|\.tgz$/.test(tail)) return findMentioned()
+  if (/^[.\ue000]*$/.test(tail) || isArchive(tail)) return findMentioned()
   return [...chartFolders].filter(folder => canBecomeText(`${PLACEHOLDER}/${tail}`, `/${folder}`))
 }
 

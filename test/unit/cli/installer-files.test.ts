@@ -119,7 +119,7 @@ test('a script that is a link to the outside is named, and not read', async () =
 test('an archive is only read if a file names its chart', async () => {
   const cwd = folderWith({
     'deploy.sh': 'helm install web "dist/web-$VERSION.tgz"\n',
-    'index.yaml': 'urls:\n  - db-1.0.0.tgz\n  - https://charts.example.com/db-1.0.0.tgz\n',
+    'index.yaml': 'entries:\n  db:\n  - urls:\n    - db-1.0.0.tgz\n    - https://charts.example.com/db-1.0.0.tgz\n',
     'dist/web-1.0.0.tgz': '',
     'dist/db-1.0.0.tgz': '',
   })

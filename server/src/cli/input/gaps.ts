@@ -3,6 +3,7 @@
  */
 
 import { DOWNLOAD_ADVICE } from '../../api/answer-notes.ts'
+import { isArchive } from '../../base/file-names.ts'
 import { once } from '../../base/memoize.ts'
 import { BUILDING } from '../../base/progress.ts'
 import { quoteForShell } from '../../base/shell.ts'
@@ -109,7 +110,7 @@ function describe(gap: Gap, { source, path, files }: Target, { snapshot, group }
   if (gap.cause.type === 'missing') return `${name} is incomplete without ${gap.reason}, which is not in these files.`
   if (source === 'chart' && gap.cause.type === 'dependency') {
     // Building the dependencies again does not help if their archive was skipped.
-    if ([...files].some(file => file.endsWith('.tgz') && snapshot.project().fileAt(file)?.unreadReason)) return warning
+    if ([...files].some(file => isArchive(file) && snapshot.project().fileAt(file)?.unreadReason)) return warning
     const isChartOnlyInput =
       !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
     const option = `--helm ${folder} if it is next to this chart`

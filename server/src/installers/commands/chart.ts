@@ -1,6 +1,6 @@
 /** Resolves the chart argument of a helm command. */
 
-import { chartNameOfArchive } from '../../base/archive-names.ts'
+import { chartNameOfArchive, listArchivePatterns } from '../../base/archive-names.ts'
 import { fileNameOfPath, folderOfPath, isArchive } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
@@ -42,12 +42,33 @@ function findPackagedCharts(name: string, { paths: { files } }: Run): string[] {
   })
 }
 
+/** The path in a command such as $(ls packages/shop-*.tgz). A name alone can be in any folder, as with find. */
+function findListedArchive(chart: string, { symbols }: Run): string | undefined {
+  const source = symbols.sole(chart)?.key ?? ''
+  const [path, ...others] = new Set(source.startsWith('(') ? listArchivePatterns(source) : [])
+  if (path === undefined) return undefined
+  if (others.length > 0) return `${ANY}/*.tgz`
+  return path.includes('/') ? path.replace(/^\*/, ANY) : `${ANY}/${path}`
+}
+
+/** In shop-$VERSION.tgz, the variable is no part of the chart's name. A wildcard or another variable can be. */
+function hasVersionVariable(chart: string, { symbols }: Run): boolean {
+  const [variable] = symbols.list(fileNameOfPath(chart))
+  return (
+    /^[^*\ue010]+-\ue010/.test(fileNameOfPath(chart)) && /version|(?:\b|_)(?:ver|tag)\b/i.test(variable?.title ?? '')
+  )
+}
+
 /** An archive that is left over from an earlier run does not count if this run packages that chart again. */
 function resolveArchive({ chart, folder, start }: ChartArguments, run: Run): ChartReference {
   const absolute = folderOfPath(chart).startsWith('\ue010') ? chart : toAbsolute(folder, chart)
   const path = run.paths.resolve(absolute, start) ?? absolute
-  const archive = toArchiveReference(toPlaceholders(path).replaceAll('*', PLACEHOLDER), listArchives(run.paths.files))
   const name = chartNameOfArchive(chart)
+  const isNameComplete = hasVersionVariable(chart, run)
+  const candidates = listArchives(run.paths.files).filter(
+    file => !isNameComplete || chartNameOfArchive(file) === name || !/-v?\d+\.\d/.test(fileNameOfPath(file)),
+  )
+  const archive = toArchiveReference(toPlaceholders(path).replaceAll('*', PLACEHOLDER), candidates)
   const folders = findPackagedCharts(name, run)
   const isPackagedHere = run.packaged.some(packaged => name === '' || name === packaged.name)
   const isOwn = folders.length > 0 && (archive.paths.length === 0 || isPackagedHere)
@@ -73,6 +94,8 @@ export function resolveChartArgument(given: ChartArguments, run: Run, file: Char
   }
   if (chart.includes('://')) return fromRepository()
   if (isArchive(chart)) return resolveArchive(given, run)
+  const listed = findListedArchive(chart, run)
+  if (listed !== undefined) return resolveArchive({ ...given, chart: listed }, run)
   const absolute = chart.startsWith('\ue010') ? chart : toAbsolute(folder, chart)
   const path = run.paths.resolve(absolute, start)
   if (path !== undefined && files.chartFolders.has(path)) return { type: 'local', folder: path }
