@@ -5,7 +5,7 @@ import { readOtherTools } from './other-tools.ts'
 import { listSkippedInstallers } from './skipped-files.ts'
 import { readTerraform } from './terraform/read-terraform.ts'
 
-/** Numbers the installations that have the same name, such as the npm scripts "deploy:live" and "deploy-live". */
+/** Numbers the installations that have the same name. */
 const withUniqueNames = (read: LazyInstallerReader): LazyInstallerReader =>
   function* (files) {
     const names = new Set<string>()

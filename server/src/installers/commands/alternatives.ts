@@ -11,7 +11,7 @@ import type { Installation, InstalledRelease, Unknown } from '../installation.ts
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { omitOptionalArguments } from './optional-arguments.ts'
 import type { Paths } from './paths.ts'
-import type { Job, Run } from './programs.ts'
+import { createRun, type Job, type Run } from './programs.ts'
 import { type ReadRelease, readHelmCall, toSuffix } from './release.ts'
 import { readSetKeys } from './set-flags.ts'
 import { Budget, type Choices, type Split, Symbols } from './symbols.ts'
@@ -114,20 +114,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
   let room = INPUT_LIMITS.installers.variants - 1
   const visit = (choices: Choices, labels: Variant['labels']): void => {
     const symbols = symbolsFor(choices)
-    const run: Run = {
-      symbols,
-      paths,
-      calls: [],
-      packaged: [],
-      repositories: new Map(),
-      written: new Map(),
-      inputs: new Set(),
-      programPaths: new Set(),
-      unread: [],
-      passed: [],
-      assumptions: new Set(),
-      createsCluster: false,
-    }
+    const run = createRun(symbols, paths)
     job.evaluate(run)
     const results = run.calls.flatMap(call => readHelmCall(omitOptionalArguments(call, file, run), run) ?? [])
     const reads = results.filter(result => 'release' in result)
@@ -140,7 +127,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
             ...labels,
             {
               text: option.suffix,
-              safeText: split.isForSet ? option.safeSuffix : undefined,
+              safeText: split.isForSet || option.mayAddFlags ? option.safeSuffix : undefined,
               isKept: split.isEager === true,
             },
           ]),

@@ -46,7 +46,7 @@ function runRecipe(name: string, target: Target, file: ChartFile, scope: Scope, 
     const text = expandMake(line.text, scope)
       .replace(/(?<!\\\n)^[\t @+-]+/gm, '')
       .replaceAll('\\\n\t', '\\\n')
-    if (!isOneShell && !/install|upgrade|repo|package|push|create|start|sed|yq|>/.test(text)) continue
+    if (!isOneShell && !run.onCommand && !/install|upgrade|repo|package|push|create|start|sed|yq|>/.test(text)) continue
     const runLine = (): void => {
       // Exported variables of make reach the shell.
       for (const [, used = ''] of `${text} $HELM_NAMESPACE`.matchAll(/\$\{?([A-Za-z_]\w*)/g))

@@ -69,6 +69,7 @@ export function readMatrixValue({ rows, isLabel }: Matrix, name: string, title: 
   const options = values.map(value => ({
     suffix: toSuffix(value),
     safeSuffix: toSafeSuffix(value),
+    mayAddFlags: /\s/.test(value),
     choices: { [key]: value },
   }))
   return symbols.create({ key: `${key} ${values.join('|')}`, title, split: { options, isEager: true } })

@@ -1,5 +1,6 @@
 /** Reads the "scripts" of a package.json. npm runs each in a shell, in the file's folder. */
 
+import { groupBy } from '../../base/group-by.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { childAt, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
@@ -21,14 +22,20 @@ function createPackageScope(root: Node | undefined, run: Run): Scope {
   return scope
 }
 
+/** In the name of a target, a colon starts the release. */
+const toTargetName = (script: string): string => script.replaceAll(':', '-')
+
 export function listNpmJobs(file: ChartFile): Job[] {
   const { root, offset } = parseJobFile(file)
-  return listJobEntries(childAt(root, 'scripts')).flatMap(([name, node]) => {
+  const scripts = listJobEntries(childAt(root, 'scripts'))
+  // A diff pairs installations by name, so a number must not depend on the order of the scripts.
+  const namesakes = groupBy(scripts.map(([name]) => name).sort(), toTargetName)
+  return scripts.flatMap(([name, node]) => {
     if (node?.type !== 'scalar') return []
     const span = { start: offset + node.start, end: offset + node.end }
     const evaluate = (run: Run) =>
       void new Shell(run, createPackageScope(root, run)).runScript(parseEmbeddedScript(node.text, file, span))
-    // In the name of a target, a colon starts the release.
-    return { name: `${file.path}@${name.replaceAll(':', '-')}`, evaluate }
+    const at = namesakes.get(toTargetName(name))?.indexOf(name) ?? 0
+    return { name: `${file.path}@${toTargetName(name)}${at > 0 ? `#${at + 1}` : ''}`, evaluate }
   })
 }

@@ -48,14 +48,31 @@ export interface Run {
   passed: Unknown[]
   assumptions: Set<string>
   createsCluster: boolean
+  /** Gets every command with its absolute folder, for a reader of another program than Helm. */
+  onCommand?(words: readonly string[], folder: string): void
 }
 
-/** A script, a Make target or a CI job. */
+export const createRun = (symbols: Symbols, paths: Paths): Run => ({
+  symbols,
+  paths,
+  calls: [],
+  packaged: [],
+  repositories: new Map(),
+  written: new Map(),
+  inputs: new Set(),
+  programPaths: new Set(),
+  unread: [],
+  passed: [],
+  assumptions: new Set(),
+  createsCluster: false,
+})
+
 /** Records each file that a path can mean, so that a diff lists its change even if it is not loaded. */
 export function addProgramPaths(absolutePath: string, { paths, programPaths }: Run): void {
   for (const path of paths.starts.flatMap(start => paths.resolve(absolutePath, start) ?? [])) programPaths.add(path)
 }
 
+/** A script, a Make target or a CI job. */
 export interface Job {
   name: string
   evaluate(run: Run): void

@@ -51,13 +51,15 @@ const FORMATS: readonly {
   pattern: RegExp
   starts: readonly ('own' | 'root')[]
   listJobs(file: ChartFile, paths: Paths): Job[]
+  mayInstall?(file: ChartFile): boolean
   /** The files that can have its commands, if it is not the only one. */
   listParts?(file: ChartFile, files: InstallerFiles): ChartFile[]
 }[] = [
   {
     pattern: /\.(?:ba)?sh$/,
     starts: ['own', 'root'],
-    listJobs: file => (mayRunInstall(file) ? [{ name: file.path, evaluate: run => runScriptFile(file, run) }] : []),
+    listJobs: file => [{ name: file.path, evaluate: run => runScriptFile(file, run) }],
+    mayInstall: mayRunInstall,
   },
   {
     pattern: /\.(?:ps1|cmd|bat)$/,
@@ -80,7 +82,7 @@ const hasHelm = memoizeByObject((file: ChartFile) => /helm/i.test(file.text()))
 const hasVerb = memoizeByObject((file: ChartFile) => /install|upgrade/.test(file.text()))
 
 /** A script, a Makefile or a pipeline. */
-interface Program {
+export interface Program {
   file: ChartFile
   format: (typeof FORMATS)[number]
   parts: readonly ChartFile[]
@@ -102,7 +104,7 @@ function addCalls(installations: Installation[], script: ChartFile, programs: re
   }))
 }
 
-const listPrograms = memoizeByObject((files: InstallerFiles) =>
+export const listPrograms = memoizeByObject((files: InstallerFiles) =>
   files.files.flatMap((file): Program[] => {
     const path = toTypedPath(file)
     const format = FORMATS.find(({ pattern }) => pattern.test(path))
@@ -115,13 +117,18 @@ export const listEvaluatedFiles = memoizeByObject(
   (files: InstallerFiles): ReadonlySet<ChartFile> => new Set(listPrograms(files).flatMap(({ parts }) => parts)),
 )
 
+export function openProgram({ file, format }: Program, files: InstallerFiles): { jobs: Job[]; paths: Paths } {
+  const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))
+  const paths = createPaths(files, file, [...starts])
+  return { jobs: format.listJobs(file, paths).filter(({ name }) => !files.isForTest?.(name)), paths }
+}
+
 export const readHelmCommands: InstallerReader = files => {
   const programs = listPrograms(files)
-  return programs.flatMap(({ file, format, parts }) => {
-    if (!parts.some(hasHelm) || !parts.some(hasVerb)) return []
-    const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))
-    const paths = createPaths(files, file, [...starts])
-    const jobs = format.listJobs(file, paths).filter(({ name }) => !files.isForTest?.(name))
+  return programs.flatMap(program => {
+    const { file, format, parts } = program
+    if (!parts.some(hasHelm) || !parts.some(hasVerb) || format.mayInstall?.(file) === false) return []
+    const { jobs, paths } = openProgram(program, files)
     const installations = readJobs(jobs, file, parts, paths)
     return installations.length > 0 ? addCalls(installations, file, programs) : []
   })

@@ -66,7 +66,9 @@ function splitByBranches(texts: readonly string[], symbols: Symbols): Split | un
     texts.flatMap(text => symbols.list(symbols.withDefaults(text))).find(value => value.split) ?? {}
   if (!split || split.isEager) return split
   const options = split.options.map(({ suffix, choices }, arm) => {
-    const value = toSuffix(branches?.[arm] ?? '')
+    const branch = branches?.[arm] ?? ''
+    // What follows an equals sign can be a value of --set.
+    const value = branch.includes('=') ? '' : toSuffix(branch)
     return { choices, suffix: /^(?:then|else|true|\d)$/.test(suffix) && /^[\w.-]+$/.test(value) ? value : suffix }
   })
   return { options }

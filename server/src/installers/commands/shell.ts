@@ -299,6 +299,7 @@ export class Shell implements TestContext {
   private runWords([first = '', ...words]: readonly string[], node: Command): Condition | undefined {
     const { run, scope } = this
     if (this.functions.has(first) && !this.active.has(first)) return this.call(first, words)
+    run.onCommand?.([first, ...words], scope.get('PWD') ?? '')
     const program = nameProgram(first, scope.symbols)
     if (program === 'helm') return this.runHelm(words, node)
     if (createsCluster(program, words)) run.createsCluster = true

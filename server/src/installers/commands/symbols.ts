@@ -14,6 +14,8 @@ export interface SplitOption {
   suffix: string
   /** It replaces `suffix` if the chosen value may be secret. */
   safeSuffix?: string | undefined
+  /** True if the chosen value has several words. It can then add --set, wherever it is used. */
+  mayAddFlags?: boolean | undefined
   choices: Choices
 }
 

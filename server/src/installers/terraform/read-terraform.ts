@@ -173,7 +173,7 @@ export function* readTerraform(files: InstallerFiles): Iterable<Installation> {
   )
   const usedFiles = files.files.filter(({ path }) => !files.isForTest?.(path))
   const finders = [findScriptVariables(usedFiles, files.root), findTerragruntInputs(usedFiles, files)]
-  const listCommands = findApplyCommands(usedFiles, files.root)
+  const listCommands = findApplyCommands(usedFiles, files)
   for (const module of roots) {
     const candidates = [
       ...(variablesFiles.get(module) ?? []),
@@ -184,7 +184,7 @@ export function* readTerraform(files: InstallerFiles): Iterable<Installation> {
       ? listTerraformEnvironments(
           module,
           candidates,
-          { commands: listCommands(module), outsideVariables },
+          { listCommands: () => listCommands(module), outsideVariables },
           files.hclParser,
         )
       : [{ name: '', files: [] }]

@@ -78,7 +78,7 @@ function nameFiles(files: readonly ChartFile[]): string[] {
 
 /** How scripts and pipelines run a root module. */
 interface RootUse {
-  commands: readonly ApplyCommand[]
+  listCommands(): readonly ApplyCommand[]
   outsideVariables: readonly OutsideVariable[]
 }
 
@@ -98,7 +98,7 @@ const listRequiredNames = ({ files }: Module, parser: HclParser): string[] => {
 function isAppliedWithDefaults(
   root: Module,
   { automatic, named }: { automatic: readonly ChartFile[]; named: readonly VariablesFile[] },
-  { commands, outsideVariables }: RootUse,
+  { listCommands, outsideVariables }: RootUse,
   parser: HclParser,
 ): boolean {
   if (named.length === 0) return true
@@ -112,6 +112,7 @@ function isAppliedWithDefaults(
     namedNames.has(name) && !outsideVariables.some(variable => (variable.name ?? name) === name)
   if (listRequiredNames(root, parser).some(needsNamedFile)) return false
   const files = named.map(({ file }) => file)
+  const commands = listCommands()
   return commands.length === 0 || !commands.every(command => passesOneOf(command, files))
 }
 
