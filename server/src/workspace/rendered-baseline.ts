@@ -4,6 +4,7 @@
  */
 
 import type { CheckOptions } from '../api/problem.ts'
+import { isArchive } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByJson, memoizeByObject } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
@@ -74,7 +75,7 @@ function toEarlierSnapshot(path: string, snapshot: Snapshot, source: BaselineSou
   const earlierFiles = files.flatMap(file => {
     const text = textsByPath.get(file.path)
     // A baseline has no archives.
-    if (text === undefined) return source.isUnchanged(file.uri) || file.path.endsWith('.tgz') ? file : []
+    if (text === undefined) return source.isUnchanged(file.uri) || isArchive(file.path) ? file : []
     return text === file.text() ? file : fileOfText({ uri: file.uri, text }, snapshot.settings)
   })
   const isSame = removedTexts.length === 0 && files.every((file, i) => file === earlierFiles[i])

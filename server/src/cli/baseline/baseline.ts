@@ -5,7 +5,7 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
-import { chartFoldersAround } from '../../base/file-names.ts'
+import { chartFoldersAround, isArchive } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
@@ -176,7 +176,7 @@ export async function readBaselineTexts(
   // A chart is rendered from all of its files, also from those that were not passed.
   const contextFiles = groups
     .flatMap(({ around }) => around)
-    .filter(({ path, unreadReason }) => unreadReason === undefined && !path.endsWith('.tgz'))
+    .filter(({ path, unreadReason }) => unreadReason === undefined && !isArchive(path))
     .filter(file => chartFoldersAround(file.path).length > 0 || file.objects().length === 0)
   return [...contextFiles.map(({ uri, text }) => ({ uri, text: text() })), ...files]
 }

@@ -1,4 +1,4 @@
-import { isManifestFileName } from '../../base/file-names.ts'
+import { isArchive, isManifestFileName } from '../../base/file-names.ts'
 import { once } from '../../base/memoize.ts'
 import { createRepositoryBudget, type RepositoryBudget } from '../../helm/model/repository-budget.ts'
 import type { Downloads } from '../files/downloads.ts'
@@ -26,6 +26,6 @@ export function createChartBudget(): RenewChartBudget {
  * read.
  */
 function countBytes(file: SourceFile): number {
-  if (file.path.endsWith('.tgz')) return file.bytes?.length ?? 0
+  if (isArchive(file.path)) return file.bytes?.length ?? 0
   return isManifestFileName(file.path) ? file.text().length : 0
 }

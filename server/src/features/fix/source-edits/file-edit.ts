@@ -1,4 +1,5 @@
 /** Utilities for editing source files. */
+import { isArchive } from '../../../base/file-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { installedChartOf } from '../../../workspace/charts/install.ts'
@@ -45,7 +46,7 @@ export function findDocumentOffset(
 ): number | undefined {
   const file = files.get(written.uri)
   const isDependency = installedChartOf(built)?.chart.vendoredFolders.some(folder => isInFolder(written.uri, folder))
-  if (written.embedding || file?.outputOf || file?.path.endsWith('.tgz') || isDependency) return undefined
+  if (written.embedding || file?.outputOf || isArchive(file?.path ?? '') || isDependency) return undefined
   return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
 }
 
