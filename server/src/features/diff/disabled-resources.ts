@@ -4,11 +4,10 @@ import type { NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
-import { needsHclParser } from '../../base/terraform-resources.ts'
 import { readWorkloadAccount } from '../../cluster/account-use.ts'
 import type { GapInput } from '../../cluster/gap.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { type InstalledDeclaration, listDeclarations } from '../../workspace/installations/find-installations.ts'
+import type { InstalledDeclaration } from '../../workspace/installations/find-installations.ts'
 import { isDecidingKind, readManifestObjects } from '../../workspace/installations/installed-manifests.ts'
 import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -25,7 +24,10 @@ interface Effect {
 }
 
 export function* listDisabledResources(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
-  const declared = { before: yield* listResources(snapshots.before), after: yield* listResources(snapshots.after) }
+  const declared = {
+    before: (yield* snapshots.before.targets()).declarations,
+    after: (yield* snapshots.after.targets()).declarations,
+  }
   const enabled = [...declared.before, ...declared.after].filter(({ disabled }) => !disabled)
   const enabledIds = new Set(enabled.map(({ id }) => id))
   const effects = mapVersions(version =>
@@ -39,10 +41,6 @@ export function* listDisabledResources(snapshots: Versions<Snapshot>): Task<NotC
     target: nameOf(installation),
     ...describeUncomparedLine(`${nameOf(file.path)}:${lineAt(lineStartsOf(file.text()), start) + 1}`, 'isOff'),
   }))
-}
-
-function* listResources({ project, settings }: Snapshot): Task<InstalledDeclaration[]> {
-  return project().files.some(needsHclParser) ? yield* listDeclarations(project(), settings) : []
 }
 
 /** Returns undefined for an object that decides no request. Of a workload, only the account and the labels count. */

@@ -36,7 +36,11 @@ export interface Installations {
   managedFolders: ReadonlySet<string>
   /** The manifests that an installer applies, or fills in as templates. They are not plain files. */
   manifestPaths: ReadonlySet<string>
+  /** The resources that installers declare, also those that they turn off. */
+  declarations: readonly InstalledDeclaration[]
 }
+
+export type InstalledDeclaration = DeclaredResource & { installation: string }
 
 interface InstallationSettings extends TestDataSettings {
   kubernetesVersion: string
@@ -95,6 +99,9 @@ export function* findInstallations(
     targets: results.flatMap(({ target }) => target ?? []),
     openCharts: results.flatMap(({ openCharts }) => openCharts),
     manifestPaths: new Set(installations.flatMap(({ manifests, inputs }) => (manifests ? inputs : []))),
+    declarations: installations.flatMap(({ name, declarations = [] }) =>
+      declarations.map(resource => ({ ...resource, installation: name })),
+    ),
     managedFolders: new Set(
       installations.flatMap(({ replacesDefaults, releases }) =>
         replacesDefaults ? releases.flatMap(listFolders) : [],
@@ -107,16 +114,6 @@ export function* findInstallations(
 export function* listPathsOfInstallers(project: Project, settings: ReaderSettings): Task<string[]> {
   const installations = yield* readInstallations(project, { ...settings, targets: undefined })
   return installations.flatMap(installation => [...identifyInstallation(installation).usedPaths])
-}
-
-export type InstalledDeclaration = DeclaredResource & { installation: string }
-
-/** Lists the resources that installers declare, also those that they turn off. */
-export function* listDeclarations(project: Project, settings: ReaderSettings): Task<InstalledDeclaration[]> {
-  const installations = yield* readInstallations(project, settings)
-  return installations.flatMap(({ name, declarations = [] }) =>
-    declarations.map(resource => ({ ...resource, installation: name })),
-  )
 }
 
 /** An installation for a test never replaces that for production, or the chart's defaults. */
