@@ -12,7 +12,10 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listScalarTexts } from '../../yaml/walk.ts'
 import { type GapQuestion, isNamedParticipant, type Participant, type Reads, readLabelKeys } from '../contract/reads.ts'
+import { findPossibleEscalations, matchEscalationTable } from './analysis/escalation/escalations.ts'
+import { type AnyBinding, isBindingModel, isRoleModel, type PolicyRule } from './model/model.ts'
 import { CLUSTER_SCOPED, RBAC_KINDS } from './model/names.ts'
+import { readRbac } from './model/read.ts'
 
 export const ROLES_AND_BINDINGS: readonly string[] = RBAC_KINDS
 
@@ -71,6 +74,22 @@ export function createRoleTest(
   return object =>
     isRole(object) &&
     (mayMatchRoleName(object.memo(readName)) || readLabelKeys(object).some(key => aggregationLabels.has(key)))
+}
+
+/** Whether a user's bindings and their roles may give a step to cluster-admin. A role that is not among them may. */
+export function mayGrantAdminStep(objects: readonly KubernetesObject[]): boolean {
+  const models = objects.filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind)).map(object => readRbac(object))
+  const roles = models.filter(isRoleModel)
+  const lacksRole = ({ roleRef }: AnyBinding) => !roles.some(({ metadata }) => metadata.name === roleRef.name)
+  const isStep = (rule: PolicyRule) =>
+    rule.incomplete ||
+    matchEscalationTable(rule).some(({ escalation }) => escalation.step) ||
+    findPossibleEscalations(rule, '').some(({ step }) => step)
+  return (
+    objects.some(isAggregatedRole) ||
+    models.filter(isBindingModel).some(lacksRole) ||
+    roles.some(({ rules }) => rules.some(isStep))
+  )
 }
 
 const isRole = ({ kind = '' }: KubernetesObject): boolean =>
