@@ -1,6 +1,6 @@
 /** Parses the arguments of helm install and helm upgrade. */
 
-import { type Symbols, splitWords } from './symbols.ts'
+import { nameVariable, type Symbols, splitWords } from './symbols.ts'
 
 export interface Flag {
   /** Without dashes. It is "" for an unknown word, which can be any flags. */
@@ -76,7 +76,7 @@ export function parseArguments(words: readonly string[], symbols: Symbols): Argu
   const rank = (word: string): number => {
     const unknown = symbols.sole(word)
     if (!unknown) return 0
-    if (/arg|flag|opt|extra|param|values|set/i.test(unknown.name ?? unknown.key)) return 3
+    if (/arg|flag|opt|extra|param|values|set/i.test(nameVariable(unknown))) return 3
     return unknown.fallback ? 1 : 2
   }
   const kept = new Set(

@@ -5,7 +5,7 @@ import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Unknown } from '../installation.ts'
 import type { Paths } from './paths.ts'
 import type { Scope } from './scope.ts'
-import { isKnown, ROOT, type Symbols, splitWords } from './symbols.ts'
+import { isKnown, nameVariable, ROOT, type Symbols, splitWords } from './symbols.ts'
 import { dirname } from './words.ts'
 
 export interface HelmCall {
@@ -85,9 +85,9 @@ const WRAPPER_ARGUMENT = /^(?:-|\d|\w+=)/
 /** The name of a program. A variable such as $HELM stands for its program, even if a command looks up its path. */
 export function nameProgram(word: string, symbols: Symbols): string {
   const name = fileNameOfPath(symbols.withDefaults(word))
-  const variable = /^\$\(?(helm|kind|k3d|minikube|sudo)3?(?:_?(?:bin|binary|cmd|path|exe))?\)?$/i.exec(
-    symbols.sole(name)?.title ?? '',
-  )
+  const unknown = symbols.sole(name)
+  const variable =
+    unknown && /^(helm|kind|k3d|minikube|sudo)3?(?:_?(?:bin|binary|cmd|path|exe))?$/i.exec(nameVariable(unknown))
   return variable?.[1]?.toLowerCase() ?? name.replace(/^(?:microk8s\.)?(helm|kind)(?:3|\.exe|-v?[\d\ue010].*)?$/, '$1')
 }
 

@@ -54,6 +54,9 @@ export const isKnown = (text: string): boolean => !text.includes('\ue010')
 export const toPlaceholders = (text: string): string => collapsePlaceholders(text.replace(MARKER, PLACEHOLDER))
 export const splitWords = (text: string): string[] => text.split(/\s+/).filter(word => word !== '')
 
+/** The variable or expression that has an unknown value, without its dollar sign and brackets. */
+export const nameVariable = ({ name, key }: UnknownValue): string => name ?? key.replace(/^\$[({]?|[)}]$/g, '')
+
 /** Limits the work for one file. */
 export class Budget {
   private steps: number

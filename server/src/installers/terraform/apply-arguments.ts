@@ -1,7 +1,7 @@
 /** Reads the words of a command that runs terraform plan or terraform apply. */
 
 import { fileNameOfPath } from '../../base/file-names.ts'
-import { type Symbols, splitWords } from '../commands/symbols.ts'
+import { nameVariable, type Symbols, splitWords } from '../commands/symbols.ts'
 
 export interface ApplyArguments {
   /** The argument of -chdir, or ".". */
@@ -12,7 +12,7 @@ export interface ApplyArguments {
   isTerragrunt: boolean
 }
 
-const PROGRAM = /^(?:terraform|tofu|terragrunt)(?:\.exe|:.*)?$|^\$[({]?(?:terraform|tofu|terragrunt|tf)\w*[)}]?$/i
+const PROGRAM = /^(?:terraform|tofu|terragrunt)(?:\.exe|:.*)?$|^\$(?:terraform|tofu|terragrunt|tf)\w*$/i
 const BEFORE_VERB = /^(?:-|run(?:-all)?$)/
 const FLAG_WITH_VALUE = /^--?(?:var(?:-file)?|target|exclude|replace|state(?:-out)?|backup|lock-timeout|parallelism)$/
 
@@ -33,13 +33,16 @@ const hasSavedPlan = (words: readonly string[], symbols: Symbols): boolean =>
   words.some((word, at) => {
     if (FLAG_WITH_VALUE.test(words[at - 1] ?? '') || /^-|=/.test(word)) return false
     const isVariable = /^(?:\ue010\d+\ue011)*$/.test(word)
-    return !isVariable || symbols.list(word).some(({ title }) => /plan/i.test(title))
+    return !isVariable || symbols.list(word).some(value => /plan/i.test(nameVariable(value)))
   })
 
 /** Returns undefined unless the command reads variables. The program can follow any wrapper, such as "docker run". */
 export function readApplyArguments(command: readonly string[], symbols: Symbols): ApplyArguments | undefined {
   const words = command.flatMap(word => (symbols.sole(word) ? splitWords(symbols.withDefaults(word)) : word))
-  const names = words.map(word => symbols.sole(word)?.title ?? fileNameOfPath(word))
+  const names = words.map(word => {
+    const unknown = symbols.sole(word)
+    return unknown ? `$${nameVariable(unknown)}` : fileNameOfPath(word)
+  })
   const verb = words.findIndex(word => word === 'plan' || word === 'apply')
   const program = names.slice(0, Math.max(verb, 0)).findLastIndex(name => PROGRAM.test(name))
   const [before, after] = [words.slice(program + 1, verb), words.slice(verb + 1)]
