@@ -13,8 +13,8 @@ import {
   withEditedTexts,
 } from '../../workspace/dependents/dependents.ts'
 import { isDeployerKind } from '../../workspace/files/deployers.ts'
-import type { Comparison } from '../diff/comparison.ts'
 import { diffEdit, type EditDiff } from '../diff/diff.ts'
+import type { Comparison } from '../diff/inputs/comparison.ts'
 import { addNewEntries, mapDiffLocations, mergeDiffs } from '../diff/merge.ts'
 import type { NamedRelease } from '../diff/values-files.ts'
 import { findEditScope } from './edit-scope.ts'

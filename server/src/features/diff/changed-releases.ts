@@ -8,8 +8,8 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findChangedInputKeys, inputsOfReleaseValues } from '../../workspace/targets/gap-inputs.ts'
 import { type ChartRelease, listReleases } from '../../workspace/targets/resource.ts'
 import type { Target } from '../../workspace/targets/target.ts'
-import type { Comparison } from './comparison.ts'
-import { findChartCounterpart } from './moved-charts.ts'
+import type { Comparison } from './inputs/comparison.ts'
+import { findChartCounterpart } from './inputs/moved-charts.ts'
 
 /** A release that only one side of a comparison has in this form. */
 export interface ChangedRelease {

@@ -17,7 +17,7 @@ import type { Kustomization } from '../../workspace/project/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { nodeToValue } from '../../yaml/value.ts'
-import { findChangedFiles } from './changed-files.ts'
+import { findChangedFiles } from './inputs/changed-files.ts'
 
 export interface ChangedObjectReason {
   object: KubernetesObject

@@ -6,10 +6,10 @@ import { mapVersions, type Versions } from '../../objects/changes.ts'
 import { findInstallableChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { folderPath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { isFileUnchanged } from './changed-files.ts'
-import type { Comparison } from './comparison.ts'
+import { isFileUnchanged } from './inputs/changed-files.ts'
+import type { Comparison } from './inputs/comparison.ts'
+import { findPathInOtherVersion } from './inputs/moved-charts.ts'
 import { deployVersions } from './layered-values.ts'
-import { findPathInOtherVersion } from './moved-charts.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**

@@ -14,7 +14,7 @@ import type { YamlDocument } from '../../yaml/document.ts'
 import { keyName } from '../../yaml/key.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listNodes } from '../../yaml/walk.ts'
-import { type Field, listAccessFields, listFields } from './access-fields.ts'
+import { type Field, listAccessFields, listFields } from './inputs/access-fields.ts'
 
 const listCiphertexts = ({ root, hasCiphertext }: YamlDocument): string[] =>
   hasCiphertext ? listNodes(root).flatMap(node => (node.type === 'scalar' && node.ciphertext) || []) : []

@@ -20,9 +20,9 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { isEntryPoint, isPlain, type Target } from '../../workspace/targets/target.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { isFileUnchanged } from './changed-files.ts'
 import { type ChangedGap, findHidingGaps, isOfHalfDownloadedChart } from './changed-gaps.ts'
-import type { Comparison } from './comparison.ts'
+import { isFileUnchanged } from './inputs/changed-files.ts'
+import type { Comparison } from './inputs/comparison.ts'
 
 interface Context {
   snapshots: Versions<Snapshot>

@@ -11,7 +11,7 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isEnabled, isPlain, type Target } from '../../workspace/targets/target.ts'
 import { findMostSimilar } from './cluster-pairs.ts'
 import { compare } from './compare.ts'
-import type { Comparison } from './comparison.ts'
+import type { Comparison } from './inputs/comparison.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**

@@ -14,7 +14,7 @@ import type { ChartTarget, InstallableChart, ReleaseOptions } from '../../worksp
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { hasChangedPolicySets } from './compare.ts'
-import type { Comparison, Variant, Variants } from './comparison.ts'
+import type { Comparison, Variant, Variants } from './inputs/comparison.ts'
 import type { DiffSettings } from './settings.ts'
 import { describeUnread } from './uncompared-files.ts'
 

@@ -17,7 +17,7 @@ import type { JoinedTargets } from '../../workspace/target-selection/joined-targ
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { collectAssumptions } from '../../workspace/targets/target.ts'
 import { displayText } from '../../yaml/placeholder.ts'
-import { isFileUnchanged } from './changed-files.ts'
+import { isFileUnchanged } from './inputs/changed-files.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**

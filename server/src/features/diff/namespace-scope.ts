@@ -14,7 +14,7 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import { findChangedFiles, withoutFiles } from './changed-files.ts'
+import { findChangedFiles, withoutFiles } from './inputs/changed-files.ts'
 
 /**
  * Removes the files of unaffected namespaces from both snapshots. Returns the snapshots unchanged if the change is not

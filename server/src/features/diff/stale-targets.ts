@@ -6,8 +6,8 @@ import { CONFIG_FILE } from '../../config/config.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { folderPath, isInsideFolder, resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { isFileUnchanged } from './changed-files.ts'
-import { findPathInOtherVersion } from './moved-charts.ts'
+import { isFileUnchanged } from './inputs/changed-files.ts'
+import { findPathInOtherVersion } from './inputs/moved-charts.ts'
 
 /** Lists the paths of a target that a version lacks. */
 function listMissingPaths({ helm, kustomize, values = [] }: TargetDefinition, { project }: Snapshot): string[] {

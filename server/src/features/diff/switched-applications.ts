@@ -11,7 +11,7 @@ import type { NestedApplication, Root } from '../../workspace/installations/root
 import type { Project } from '../../workspace/project/project.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import { findChangedFiles } from './changed-files.ts'
+import { findChangedFiles } from './inputs/changed-files.ts'
 import { listEntries } from './merge.ts'
 import type { DiffSettings } from './settings.ts'
 

@@ -9,8 +9,8 @@ import type { PolicyLine } from '../../workspace/charts/policy-lines.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { listChangedReleases } from './changed-releases.ts'
-import type { Comparison } from './comparison.ts'
 import { findHiddenLines } from './hidden-lines.ts'
+import type { Comparison } from './inputs/comparison.ts'
 
 /** Each completes the phrase "LINE, which ...". */
 const REASONS = {

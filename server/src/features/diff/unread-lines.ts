@@ -7,8 +7,8 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { isInstallerOfTest } from '../../workspace/project/test-data.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { ACCESS_TEXT, AUTHORIZATION_SETTING } from './access-fields.ts'
-import { findChangedFiles } from './changed-files.ts'
+import { ACCESS_TEXT, AUTHORIZATION_SETTING } from './inputs/access-fields.ts'
+import { findChangedFiles } from './inputs/changed-files.ts'
 import { listEntries } from './merge.ts'
 
 /** cluster-admin as a whole value, and the commands of kubectl. SQL also has "create role". */

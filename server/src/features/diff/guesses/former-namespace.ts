@@ -12,7 +12,7 @@ import { getClusterPart } from '../../../workspace/snapshot/cluster.ts'
 import { listNetworkPolicies } from '../../../workspace/target-selection/policies.ts'
 import { readObjectName } from '../../../workspace/targets/resource.ts'
 import { appliedObjects } from '../../../workspace/targets/target.ts'
-import type { Comparison } from '../comparison.ts'
+import type { Comparison } from '../inputs/comparison.ts'
 
 /** Returns the comparison in the former namespace and a what-if for the assumed one, or else the comparison as it is. */
 export function* placeInFormerNamespace(comparison: Comparison): Task<[Comparison, ...Comparison[]]> {

@@ -15,9 +15,9 @@ import { deployerKindOf } from '../../../workspace/files/deployers.ts'
 import { wholeFile } from '../../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../../workspace/targets/resource.ts'
-import { isCustomResource } from '../access-fields.ts'
-import type { Comparison } from '../comparison.ts'
-import { findPathInOtherVersion } from '../moved-charts.ts'
+import { isCustomResource } from '../inputs/access-fields.ts'
+import type { Comparison } from '../inputs/comparison.ts'
+import { findPathInOtherVersion } from '../inputs/moved-charts.ts'
 
 /** Something that can create pods, and gives them its name as a label value. The namespace is "" if its file has none. */
 interface Owner {

@@ -1,12 +1,12 @@
-import { isKustomization, isManifestFileName } from '../../base/file-names.ts'
-import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
-import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { isSameFile, type SourceFile, wholeFile } from '../../workspace/files/source-file.ts'
-import { findTestFolder } from '../../workspace/project/test-data.ts'
-import { createSnapshot, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { hasSameContent } from '../../yaml/same-content.ts'
+import { isKustomization, isManifestFileName } from '../../../base/file-names.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { mapVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { isSameFile, type SourceFile, wholeFile } from '../../../workspace/files/source-file.ts'
+import { findTestFolder } from '../../../workspace/project/test-data.ts'
+import { createSnapshot, type Snapshot } from '../../../workspace/snapshot/snapshot.ts'
+import { hasSameContent } from '../../../yaml/same-content.ts'
 
 /** Returns the files of one version that are missing or different in the other version. */
 export function findChangedFiles(snapshots: Versions<Snapshot>, version: Version): SourceFile[] {

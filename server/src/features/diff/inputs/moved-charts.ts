@@ -1,12 +1,12 @@
 /** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
 
-import { groupBy } from '../../base/group-by.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
-import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { type ChartCounterpart, listPackagedFiles } from '../../workspace/charts/changed-statements.ts'
-import { isInsideFolder, toFolderPrefix } from '../../workspace/files/paths.ts'
-import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import type { ChartRelease } from '../../workspace/targets/resource.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { mapVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
+import { type ChartCounterpart, listPackagedFiles } from '../../../workspace/charts/changed-statements.ts'
+import { isInsideFolder, toFolderPrefix } from '../../../workspace/files/paths.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
+import type { ChartRelease } from '../../../workspace/targets/resource.ts'
 
 /** Maps each chart folder that only one version has to that of its namesake in the other version. */
 const findMovedFolders = memoizeByObject((snapshots: Versions<Snapshot>): Versions<Map<string, string>> => {

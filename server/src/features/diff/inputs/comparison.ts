@@ -1,8 +1,8 @@
-import type { Compared } from '../../analyzers/contract/diff.ts'
-import type { Diff, DiffEntry, NotCompared } from '../../api/diff.ts'
-import type { Task } from '../../base/task.ts'
-import type { Versions } from '../../objects/changes.ts'
-import type { Target } from '../../workspace/targets/target.ts'
+import type { Compared } from '../../../analyzers/contract/diff.ts'
+import type { Diff, DiffEntry, NotCompared } from '../../../api/diff.ts'
+import type { Task } from '../../../base/task.ts'
+import type { Versions } from '../../../objects/changes.ts'
+import type { Target } from '../../../workspace/targets/target.ts'
 
 /** Targets that are installed together, before and after the change. Every entry of a diff comes from a comparison. */
 export interface Comparison extends Versions<readonly Target[]>, Partial<Pick<Compared, 'except'>> {

@@ -3,18 +3,18 @@
  * these are known. For other kinds, words decide, so that an image or a schedule does not count.
  */
 
-import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
-import { maskImages } from '../../base/mask-images.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
-import { findPodPath, groupOfApiVersion } from '../../cluster/pod-places.ts'
-import { isBuiltInGroup } from '../../kubernetes/resources.ts'
-import { INSTALLER_ANNOTATION } from '../../objects/installer-annotations.ts'
-import { type KubernetesObject, readWrittenText } from '../../objects/object.ts'
-import { findKnownFields } from '../../workspace/installations/known-fields.ts'
-import { hasPassiveKind } from '../../workspace/targets/generated-objects.ts'
-import type { Path } from '../../yaml/path.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { nodeToValue } from '../../yaml/value.ts'
+import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
+import { maskImages } from '../../../base/mask-images.ts'
+import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { findPodPath, groupOfApiVersion } from '../../../cluster/pod-places.ts'
+import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
+import { INSTALLER_ANNOTATION } from '../../../objects/installer-annotations.ts'
+import { type KubernetesObject, readWrittenText } from '../../../objects/object.ts'
+import { findKnownFields } from '../../../workspace/installations/known-fields.ts'
+import { hasPassiveKind } from '../../../workspace/targets/generated-objects.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { nodeToValue } from '../../../yaml/value.ts'
 
 export interface Field {
   path: Path
