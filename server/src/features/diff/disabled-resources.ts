@@ -68,7 +68,7 @@ function findEffect(resource: InstalledDeclaration, snapshot: Snapshot): Effect 
   return inputs.length > 0 ? { resource, signature: id, inputs } : undefined
 }
 
-/** A further caller that also leaves a resource off is no change, and neither is a new label or file for its block. */
+/** Ignores a block that was only renamed or moved, and a new call of its module that also disables it. */
 function findChanged(version: Version, effects: Versions<readonly Effect[]>): InstalledDeclaration[] {
   const byCall = mapVersions(side =>
     groupBy(effects[side], ({ resource }) => `${resource.installation} ${resource.address}`),

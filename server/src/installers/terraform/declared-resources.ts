@@ -50,7 +50,7 @@ export function listDeclarationsOf(resource: ResourceInstance): DeclaredResource
   return [declared, ...(!disabled && POLICY_TYPE.test(type) ? declareOptionalParts(block, scope, declared) : [])]
 }
 
-/** A dynamic block without items is a rule, subject or peer that is turned off. So is the branch that a condition does not take. */
+/** Lists the dynamic blocks and conditional branches. An empty block, or a branch that is not taken, counts as disabled. */
 function declareOptionalParts(parent: Block, scope: FileScope, resource: DeclaredResource): DeclaredResource[] {
   const blocks = parent.blocks.filter(({ type }) => type !== 'metadata')
   return blocks.flatMap(block => {

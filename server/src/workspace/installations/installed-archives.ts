@@ -39,7 +39,7 @@ export function describeUnreadArchive(reference: ArchiveReference, project: Proj
     // An archive that is there can be repaired, so it cannot be assumed to be empty.
     name:
       paths.length === 1 ? undefined : nameSource({ type: 'chart', name: chartNameOfArchive(pattern) || 'archive' }),
-    // A missing archive is no error, because an earlier step can download or build it.
+    // An earlier step may download or build the archive, so its absence is not reported as an error.
     cause: { type: 'unsupported', paths },
     inputs: [{ name: 'archive', text: [fileNameOfPath(pattern), ...digests].join() }],
   }
