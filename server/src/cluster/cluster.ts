@@ -21,7 +21,7 @@ import { readCoreService } from './read-service.ts'
 import { type ConfigMap, readConfigMap } from './read-settings.ts'
 import { readStorageObject } from './read-storage.ts'
 import { readWorkload } from './read-workload.ts'
-import type { FileSearch } from './search-scope.ts'
+import type { FileSearch, NamedText } from './search-scope.ts'
 import { buildStorage, type Storage, type StorageObject } from './storage.ts'
 import type { Namespace, Route, Service, Workload } from './workload.ts'
 
@@ -84,6 +84,8 @@ export interface ManifestIndex {
   isFromLiveCluster: boolean
   /** Searches all files, of which this cluster can be a part. Only set for an answer. */
   isInFiles?: FileSearch | undefined
+  /** Lists the YAML files, scripts and Terraform files of the repository that can describe this cluster. Each is read on demand. */
+  listTexts?: (() => readonly NamedText[]) | undefined
   /** The Namespaces in the files, by name. */
   namespaces: ReadonlyMap<string, Namespace>
   /** All Namespaces in the files, including those with the same name. */

@@ -7,6 +7,12 @@ export interface SearchedName {
   namespace?: string | undefined
 }
 
+/** A file, with the name by which an answer refers to it. */
+export interface NamedText {
+  name: string
+  text(): string
+}
+
 export type FileSearch = (name: SearchedName) => boolean
 
 export const THIS_INSTALLATION = 'this installation'

@@ -18,7 +18,7 @@ import { requestProblem } from '../../request/model/problem.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
-import { createFileSearch } from '../../workspace/answers/names-in-files.ts'
+import { createFileLookups } from '../../workspace/answers/names-in-files.ts'
 import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
 import { policyObjects } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -151,7 +151,7 @@ function* queryMergedList<R extends Entry, Default>(
   scope: ListScope,
   ask: AskList<R, Default>,
 ) {
-  const question = createListQuestion(scope, ask, settings, snapshot.memo(createFileSearch))
+  const question = createListQuestion(scope, ask, settings, snapshot.memo(createFileLookups).isInFiles)
   const answer = yield* askSnapshot(snapshot, question, settings)
   const { shown } = answer
   const { byDefault, dependsOn, notes = [] } = shown.value

@@ -1,10 +1,11 @@
 /** Searches all files for an object that one installation lacks, so that an answer does not say that no file has it. */
 
+import { isScriptFileName, isTerraformFile, isYamlFileName, toTypedPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { runSync } from '../../base/task.ts'
-import type { FileSearch, SearchedName } from '../../cluster/search-scope.ts'
+import type { FileSearch, NamedText, SearchedName } from '../../cluster/search-scope.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, structAt } from '../../objects/struct-reader.ts'
@@ -13,9 +14,24 @@ import { isBindingObject, readDeclaredParticipants } from '../snapshot/declared-
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { ANYWHERE, canBeSameNamespace } from '../target-selection/contents.ts'
 import { readObjectName } from '../targets/resource.ts'
+import { listPassedTexts } from './passed-texts.ts'
+
+/** What an analyzer can look up in the files around its cluster. */
+export interface FileLookups {
+  isInFiles: FileSearch
+  listTexts(): readonly NamedText[]
+}
+
+export const createFileLookups = (snapshot: Snapshot): FileLookups => ({
+  isInFiles: createFileSearch(snapshot),
+  listTexts: once(() => snapshot.memo(listPassedTexts).filter(mayDescribeCluster)),
+})
+
+const mayDescribeCluster = ({ name, text }: NamedText): boolean =>
+  isYamlFileName(name) || isTerraformFile(name) || isScriptFileName(toTypedPath({ path: name, text }))
 
 /** Creates a test for a name in any build or file, also in disabled files, templates and rejected objects. */
-export function createFileSearch(snapshot: Snapshot): FileSearch {
+function createFileSearch(snapshot: Snapshot): FileSearch {
   const indexBuilds = once(() =>
     indexNames(runSync(snapshot.targets()).built.flatMap(({ resources }) => resources.map(({ object }) => object))),
   )

@@ -1,0 +1,25 @@
+/** Lists the files that a text search reads. A snapshot lacks many of them, such as programs in other languages. */
+
+import type { NamedText } from '../../cluster/search-scope.ts'
+import { isInsideFolder, resolvePath } from '../files/paths.ts'
+import { isInstallerOfTest } from '../project/test-data.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+
+/** A file that the user has passed or that lies in a passed folder, with its path in the snapshot. */
+export interface PassedText extends NamedText {
+  path: string
+}
+
+/** Leaves out tests, examples and ignored files. Use it with `snapshot.memo`. */
+export function listPassedTexts({ files, settings, nameOf }: Snapshot): PassedText[] {
+  const { namedPaths = [], findWorkTree, isIgnored } = settings
+  const [firstUri = ''] = files.keys()
+  const workTree = findWorkTree?.(firstUri)
+  const further = (workTree?.scan().files ?? [])
+    .filter(({ unreadReason }) => unreadReason === undefined)
+    .map(file => ({ uri: workTree?.uriOf(file.path) ?? '', text: () => file.text() }))
+    .filter(({ uri }) => !files.has(uri) && namedPaths.some(named => isInsideFolder(resolvePath(uri), named)))
+  return [...files.values(), ...further]
+    .map(({ uri, text }) => ({ uri, path: resolvePath(uri), name: nameOf(resolvePath(uri)), text }))
+    .filter(({ uri, path }) => !isIgnored?.(uri) && !isInstallerOfTest(path, settings))
+}
