@@ -13,7 +13,7 @@ import type { SourceDocument } from '../../objects/source-documents.ts'
 import { type Absence, findAbsence } from '../../workspace/files/absence.ts'
 import { mayHaveDeployer } from '../../workspace/files/deployers.ts'
 import { formatFolderTitle, resolvePath } from '../../workspace/files/paths.ts'
-import { findTestFolder, isInstallerOfTest } from '../../workspace/project/test-data.ts'
+import { findTestFolder, isSamplePath } from '../../workspace/project/test-data.ts'
 import type { Targets } from '../../workspace/snapshot/find-targets.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { CheckSettings } from './check-settings.ts'
@@ -68,7 +68,7 @@ const REASONS: Partial<Record<Absence, string>> = {
 
 /** A sample often lists a file that its reader adds. The scaffold of operator-sdk lists one that "make bundle" writes. */
 const isLeftToUser = (path: string, listedAt: WrittenSpan | undefined, settings: Snapshot['settings']): boolean =>
-  path.endsWith('.clusterserviceversion.yaml') || isInstallerOfTest(resolvePath(listedAt?.object.uri ?? ''), settings)
+  path.endsWith('.clusterserviceversion.yaml') || isSamplePath(resolvePath(listedAt?.object.uri ?? ''), settings)
 
 /** Returns undefined for a path that may exist, or that a script probably creates. */
 function describeFailure(gap: Gap, { nameOf, settings }: Snapshot): string | undefined {

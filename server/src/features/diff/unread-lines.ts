@@ -5,7 +5,7 @@ import { isInstallerFileName, toTypedPath } from '../../base/file-names.ts'
 import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
-import { isInstallerOfTest } from '../../workspace/project/test-data.ts'
+import { isSamplePath } from '../../workspace/project/test-data.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { ACCESS_TEXT, AUTHORIZATION_SETTING } from './inputs/access-fields.ts'
 import { findChangedFiles } from './inputs/changed-files.ts'
@@ -34,7 +34,7 @@ export function listUnreadLines(
   )
   const paths = new Set([...installerFiles, ...unusedFiles].map(({ path }) => path))
   const texts = [...paths]
-    .filter(path => !isInstallerOfTest(path, settings))
+    .filter(path => !isSamplePath(path, settings))
     .map(path => ({ path, ...mapVersions(version => snapshots[version].project().fileAt(path)?.text() ?? '') }))
   // A file that has only moved has no changed line.
   const hasMoved = (version: Version, text: string) =>

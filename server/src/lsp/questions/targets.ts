@@ -6,7 +6,7 @@ import { flatMapTask, type Task } from '../../base/task.ts'
 import { describeAssumedEmpty, mayAddObjects } from '../../cluster/gap.ts'
 import { addTargetToConfig } from '../../config/add-target.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
-import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
+import { fitsChart } from '../../workspace/charts/values-files.ts'
 import { folderPath, relativePath, resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { openTarget } from '../../workspace/target-selection/open-target.ts'
@@ -56,7 +56,7 @@ export function registerTargetRequests(
     const snapshot = await workspace.whenRead(readUriParam(params))
     const project = snapshot.project()
     const chart = project.charts.at(folderPath(readTextParam(params, 'helm')))
-    return project.files.filter(file => chart && isValuesFileOf(chart, file, project)).map(({ uri }) => uri)
+    return project.files.filter(file => chart && fitsChart(file, chart, project)).map(({ uri }) => uri)
   })
   answer(RenderedTextRequest, params => ({ text: selections.selectionFor(readUriParam(params))?.cluster?.text ?? '' }))
   answer(SaveTargetRequest, params => {

@@ -2,7 +2,7 @@
 
 import type { NamedText } from '../../cluster/search-scope.ts'
 import { isInsideFolder, resolvePath } from '../files/paths.ts'
-import { isInstallerOfTest } from '../project/test-data.ts'
+import { isSamplePath } from '../project/test-data.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 
 /** A file that the user has passed or that lies in a passed folder, with its path in the snapshot. */
@@ -21,5 +21,5 @@ export function listPassedTexts({ files, settings, nameOf }: Snapshot): PassedTe
     .filter(({ uri }) => !files.has(uri) && namedPaths.some(named => isInsideFolder(resolvePath(uri), named)))
   return [...files.values(), ...further]
     .map(({ uri, text }) => ({ uri, path: resolvePath(uri), name: nameOf(resolvePath(uri)), text }))
-    .filter(({ uri, path }) => !isIgnored?.(uri) && !isInstallerOfTest(path, settings))
+    .filter(({ uri, path }) => !isIgnored?.(uri) && !isSamplePath(path, settings))
 }

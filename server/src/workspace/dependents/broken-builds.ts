@@ -8,12 +8,12 @@ import { formatKindAndName, mapVersions, type Versions } from '../../objects/cha
 import { toReleaseOptions } from '../charts/chart-target.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import { resolvePath } from '../files/paths.ts'
+import { listUnusedValuesVariants } from '../snapshot/further-values.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type AppliedPatch, describeUnknownChange, type Resource } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets, withEditedTexts } from './dependents.ts'
 import { type ChangedPatch, findChangedPatch, findUnverifiedChange } from './moved-patches.ts'
-import { listUnusedValuesVariants } from './values-variants.ts'
 
 /** Why an edit is refused. */
 export interface BrokenBuild {

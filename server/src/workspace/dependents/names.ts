@@ -3,11 +3,11 @@
 import { mapTask, type Task } from '../../base/task.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
 import { resolvePath } from '../files/paths.ts'
+import { listUnusedValuesVariants } from '../snapshot/further-values.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets } from './dependents.ts'
 import { isInChart } from './references.ts'
-import { listUnusedValuesVariants } from './values-variants.ts'
 
 interface DependentNames {
   /** The overlays, charts and entry points. */

@@ -11,6 +11,7 @@ import {
 } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
+import { hasKeysOfChart, isNamedAfter } from '../charts/values-files.ts'
 import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts, maySetTerraformVariables } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -168,14 +169,16 @@ function listTerraformPaths(file: SourceFile, index: RepositoryIndex): Reference
 
 const listTopKeys = (text: string): string[] => text.match(/^\w[\w-]*(?=:)/gm) ?? []
 
-/** Lists the files outside of all charts that can be values for a chart, because it knows most of their keys. */
+/** Lists the files outside of all charts that can be values for a chart, by their text. */
 export function listPossibleValuesFiles(chartFiles: readonly SourceFile[], index: RepositoryIndex): SourceFile[] {
   const texts = chartFiles.filter(({ path }) => isYamlPath(path) || path.endsWith('.tpl')).map(file => file.text())
   const keys = new Set(texts.flatMap(text => text.match(/(?<=\.Values\.)\w+|^\w[\w-]*(?=:)/gm) ?? []))
+  const charts = chartFiles
+    .filter(({ path }) => isChartFile(path))
+    .map(({ path, text }) => ({ folder: folderOfPath(path), name: /^name: *["']?([\w.-]+)/m.exec(text())?.[1] ?? '' }))
   return [...index.files.values()].filter(file => {
     if (!isYamlPath(file.path) || isKustomization(file.path) || isInChart(file.path, index)) return false
-    const fileKeys = listTopKeys(file.text())
-    return !fileKeys.includes('apiVersion') && fileKeys.filter(key => keys.has(key)).length > fileKeys.length / 2
+    return hasKeysOfChart(listTopKeys(file.text()), keys, () => charts.some(chart => isNamedAfter(file.path, chart)))
   })
 }
 

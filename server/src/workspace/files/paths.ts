@@ -93,3 +93,7 @@ export const isInsideFolder = (path: string, folder: string): boolean =>
 /** Lists the ancestor folders of a path, nearest first. */
 export const listAncestorFolders = (path: string): string[] =>
   [...new Set(['', ...listPathPrefixes(path).slice(0, -1)])].reverse()
+
+/** "prod-mail" and "env/mail.yaml" have the name "mail", and "gmail" does not. */
+export const hasNameAsWords = (text: string, name: string): boolean =>
+  `-${text}-`.replaceAll(/[/._]/g, '-').includes(`-${name.replaceAll(/[._]/g, '-')}-`)

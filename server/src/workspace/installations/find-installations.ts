@@ -15,7 +15,7 @@ import type { InstallableChart } from '../charts/chart-target.ts'
 import { withUnknownWords } from '../charts/template-words.ts'
 import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
-import { isInstallerOfTest, type TestDataSettings } from '../project/test-data.ts'
+import { isSamplePath, type TestDataSettings } from '../project/test-data.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
 import { loadInstalledArchive } from './installed-archives.ts'
 import {
@@ -132,7 +132,7 @@ function* readInstallations(
     chartFolders: charts.folders,
     root: repository,
     join: joinPath,
-    isForTest: (path: string) => isInstallerOfTest(path, settings),
+    isForTest: (path: string) => isSamplePath(path, settings),
     hclParser: settings.hclParser,
   }
   const installations = yield* concatTask(INSTALLER_READERS, read =>
@@ -143,9 +143,7 @@ function* readInstallations(
       if (selected?.some(path => `${path}:`.startsWith(`${installation.name}:`)) ?? true) return installation
       return only === 'configured' && installation.manifests ? withoutReleases(installation) : []
     })
-    .filter(
-      ({ name, alternatives = name, createsCluster }) => !createsCluster && !isInstallerOfTest(alternatives, settings),
-    )
+    .filter(({ name, alternatives = name, createsCluster }) => !createsCluster && !isSamplePath(alternatives, settings))
     .filter(({ file }) => !isIgnored?.(fileAt(file.path)?.uri ?? ''))
 }
 

@@ -1,9 +1,6 @@
-/**
- * Recognizes manifests that are only test data by their folder, such as testdata/ or tests/. Go and Semgrep use folder
- * names in the same way.
- */
+/** Recognizes tests, examples and documentation by their paths. Go and Semgrep use folder names in the same way. */
 
-import { isInsideFolder, listAncestorFolders, toFolderPrefix } from '../files/paths.ts'
+import { isInsideFolder, listAncestorFolders, listPathPrefixes, toFolderPrefix } from '../files/paths.ts'
 
 export interface TestDataSettings {
   /** The path of the repository's root. Only folders below it count. Without it, nothing is test data. */
@@ -14,7 +11,7 @@ export interface TestDataSettings {
 
 /**
  * Returns the outermost folder `testdata/`, `tests/` or top-level `test/` around a file, unless the user named that folder
- * or a path in it.
+ * or a path in it. Of all samples, only the manifests there belong to no cluster, because an example can be asked about.
  */
 export function findTestFolder(path: string, { repository, namedPaths = [] }: TestDataSettings): string | undefined {
   if (repository === undefined || !path.includes('test')) return undefined
@@ -26,22 +23,31 @@ export function findTestFolder(path: string, { repository, namedPaths = [] }: Te
   return namedPaths.some(named => isInsideFolder(named, folder) && isInsideFolder(path, named)) ? undefined : folder
 }
 
-/** chart-testing looks for test values in ci/. */
-export const isTestValuesFile = (path: string, settings: TestDataSettings): boolean =>
-  /(?:^|\/)ci\/[^/]*$/.test(path) || findTestFolder(path, settings) !== undefined
+const SAMPLE_STEPS = [
+  /(?<![^/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata|conftest)(?![^/._@-])/,
+  /(?<![^/])docs?\//,
+  /(?:(?<![^/])test_[^/]*|_test)\.py\b/,
+  // A folder such as envs/test/ or shop-test/ is a real environment.
+  /(?<![^/])(?<!\b(?:envs?|environments?|stages?|overlays|clusters|values)\/)(?:(?:[^/]*[_-])?(?:load|scale|perf|stress|unit|conformance)[_-])?test\//,
+]
 
-/** A folder such as envs/test/ or shop-test/ is a real environment. */
-const TEST_OR_EXAMPLE =
-  /(?:^|[/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata|conftest)(?:$|[/._@-])|(?:(?:^|\/)test_[^/]*|_test)\.py\b|(?:^|(?<!\b(?:envs?|environments?|stages?))\/)(?:(?:[^/]*[_-])?(?:load|scale|perf|stress|unit|conformance)[_-])?test\//i
+const SAMPLE_STEP = new RegExp(SAMPLE_STEPS.map(({ source }) => source).join('|'), 'gi')
 
 /** A job such as deploy-and-smoke installs something before it tests that. */
 const LATER_STEP = /[_-](?:and|then)[_-][^/@]*/g
 
-/** Whether the path of an installer, with the name of its job, says that it only installs for a test or an example. */
-export function isInstallerOfTest(name: string, { repository = '', namedPaths = [] }: TestDataSettings): boolean {
-  const folders = [repository, ...namedPaths].filter(folder => isInsideFolder(name, folder))
-  return (
-    folders.every(folder => TEST_OR_EXAMPLE.test(name.slice(toFolderPrefix(folder).length).replace(LATER_STEP, ''))) &&
-    folders.length > 0
-  )
+/**
+ * Whether a path says that its file, folder or job is only for a test, an example or the documentation. The folders that it shares
+ * with `origin` do not count, and nor do those that the user has passed.
+ */
+export function isSamplePath(
+  path: string,
+  { repository = '', namedPaths = [] }: TestDataSettings,
+  origin = repository,
+): boolean {
+  const passed = namedPaths.filter(named => isInsideFolder(path, named))
+  const shared = listPathPrefixes(origin).filter(folder => isInsideFolder(path, folder))
+  const start = Math.max(0, ...[...passed, ...shared].map(({ length }) => length))
+  const counted = path.slice(0, start) + path.slice(start).replace(LATER_STEP, '')
+  return [...counted.matchAll(SAMPLE_STEP)].some(({ index }) => index >= start)
 }

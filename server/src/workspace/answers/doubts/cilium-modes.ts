@@ -9,15 +9,14 @@ import { CONFIG_FILE } from '../../../config/config.ts'
 import { isPodsEnd } from '../../../request/line/connection.ts'
 import { isWellKnownName } from '../../../request/line/well-known-ends.ts'
 import { lineAt, lineStartsOf } from '../../../yaml/lines.ts'
-import { relativePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
+import { isSamplePath } from '../../project/test-data.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { listNetworkPolicies } from '../../target-selection/policies.ts'
 import { createRepetitionTest } from '../../targets/conflicts.ts'
 import { isEntryPoint, type Target } from '../../targets/target.ts'
 import { type QueryContext, readConnection, type SnapshotQuery } from '../context.ts'
 import type { Condition, Row } from '../rows.ts'
-import { isSamplePath } from '../telling-names.ts'
 
 interface Mode {
   /** Matches the setting in Cilium's chart values or in the cilium-config ConfigMap. */
@@ -127,6 +126,6 @@ function* createSharingTest(snapshot: Snapshot, targets: readonly Target[]): Tas
   const entryPoints = targets.filter(isEntryPoint)
   if (entryPoints.length > 0) return path => isInAny(path, entryPoints)
   const alternatives = (yield* snapshot.targets()).built.filter(createRepetitionTest(targets))
-  const isSample = (path: string) => targets.every(target => isSamplePath(relativePath(target.path, path)))
+  const isSample = (path: string) => targets.every(target => isSamplePath(path, snapshot.settings, target.path))
   return path => isInAny(path, targets) || !(isInAny(path, alternatives) || isSample(path))
 }

@@ -3,7 +3,7 @@
 import type { Task } from '../../../base/task.ts'
 import { canScopeHold, destinationOf, type Gap, mayAddObjects, scopeOfDestination } from '../../../cluster/gap.ts'
 import { isChart } from '../../charts/chart-target.ts'
-import { relativePath } from '../../files/paths.ts'
+import { isSamplePath } from '../../project/test-data.ts'
 import { ANYWHERE, listPolicyKinds } from '../../target-selection/contents.ts'
 import { joinTargets } from '../../target-selection/joined-targets.ts'
 import { findBuildErrors } from '../../target-selection/relevance.ts'
@@ -12,7 +12,6 @@ import { type QueryContext, toSelectionQuery } from '../context.ts'
 import { listEndNamespaces } from '../ends.ts'
 import { findGapConditions } from '../gaps.ts'
 import type { Condition, Row } from '../rows.ts'
-import { isSamplePath } from '../telling-names.ts'
 import { canSetInstall, isUnexpandedSet } from './unexpanded-sets.ts'
 
 /** Evaluates the gaps of a row again, as if it had those of other targets too. */
@@ -47,7 +46,7 @@ export function* listOtherTargets<T>({ snapshot, selection }: QueryContext<T>, {
       !used.has(target.path) &&
       !cluster.targets.some(member => areAlternatives(member, target)) &&
       !(isEntryPoint(target) && cluster.targets.some(isEntryPoint)) &&
-      cluster.targets.some(({ path }) => !isSamplePath(`${relativePath(path, target.path)}/`)),
+      cluster.targets.some(({ path }) => !isSamplePath(`${target.path}/`, snapshot.settings, path)),
   )
 }
 

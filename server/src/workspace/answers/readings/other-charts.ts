@@ -5,7 +5,8 @@ import { titleOfTarget } from '../../../api/answer-notes.ts'
 import { completedTask, concatTask, mapTask, type Task } from '../../../base/task.ts'
 import { CLUSTER_DNS } from '../../../request/line/well-known-ends.ts'
 import { type ChartTarget, toReleaseOptions } from '../../charts/chart-target.ts'
-import { relativePath } from '../../files/paths.ts'
+import { hasNameAsWords } from '../../files/paths.ts'
+import { isSamplePath } from '../../project/test-data.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from '../../target-selection/contents.ts'
 import { addTarget } from '../../target-selection/joined-targets.ts'
 import {
@@ -22,7 +23,6 @@ import { areAlternatives, isEntryPoint, type Target } from '../../targets/target
 import type { QueryContext } from '../context.ts'
 import { listEndNamespaces } from '../ends.ts'
 import type { Row } from '../rows.ts'
-import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
 import { extendRowName, type Guess, type Reading } from './reading.ts'
 import { listValuesVariantsOf } from './values-files.ts'
 
@@ -74,7 +74,7 @@ function* renderOtherCharts<T>({ snapshot, selection, query, options }: QueryCon
       !used.includes(path) &&
       !selection.clusters.every(({ targets }) => targets.some(target => areAlternatives(target, { installation }))) &&
       definition.namespace === undefined &&
-      used.some(usedPath => !isSamplePath(`${relativePath(usedPath, path)}/`)) &&
+      used.some(usedPath => !isSamplePath(`${path}/`, snapshot.settings, usedPath)) &&
       mentionsNetworkPolicy(chart),
   )
   return yield* mapTask(others, chart =>

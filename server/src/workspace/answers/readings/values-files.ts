@@ -1,28 +1,21 @@
 /** Renders a chart with each of its values files that no application or configuration installs. */
 
 import { groupBy } from '../../../base/group-by.ts'
-import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import type { Chart } from '../../../helm/render/chart.ts'
 import { parseStream } from '../../../yaml/parse/stream.ts'
-import {
-  type ChartTarget,
-  type InstallableChart,
-  isChart,
-  toReleaseOptions,
-  withValuesFiles,
-} from '../../charts/chart-target.ts'
+import { type ChartTarget, isChart, toReleaseOptions, withValuesFiles } from '../../charts/chart-target.ts'
 import { installedChartOf } from '../../charts/install.ts'
-import { isValuesFileOf } from '../../charts/values-files.ts'
-import { isInsideFolder, relativePath, toFolderPrefix } from '../../files/paths.ts'
+import { toFolderPrefix } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
+import { listFurtherValues } from '../../snapshot/further-values.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { joinTargets } from '../../target-selection/joined-targets.ts'
-import { isPlain, type Target, usesFile } from '../../targets/target.ts'
+import type { Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
-import { hasNameAsWords, isSamplePath } from '../telling-names.ts'
 import { readWithApis } from './add-on-apis.ts'
 import { extendRowName, type Guess, type Reading } from './reading.ts'
 
@@ -124,7 +117,7 @@ function* listVariantsOfCommands<T>({ snapshot, options }: QueryContext<T>, targ
     const paths = values.flatMap(layer => ('file' in layer ? layer.file.path : []))
     const baseSet = values.flatMap(layer => ('set' in layer ? layer.set : []))
     const releaseOptions = { ...toReleaseOptions(options), release: name, namespace, baseSet }
-    return (yield* listUnusedValuesFiles(published, snapshot)).map(file => ({
+    return (yield* listFurtherValues(published.chart, snapshot)).map(file => ({
       release: target,
       chart,
       file,
@@ -161,7 +154,7 @@ export function* listValuesVariantsOf<T>({ snapshot, options }: QueryContext<T>,
   const chart = [...charts, ...publishedCharts].find(({ path, isNamed }) => path === target.path && !isNamed)
   if (!chart) return []
   const { release, namespace, set } = target
-  return (yield* listUnusedValuesFiles(chart, snapshot)).map(file => ({
+  return (yield* listFurtherValues(chart.chart, snapshot)).map(file => ({
     release: target,
     chart: chart.chart,
     file,
@@ -173,48 +166,4 @@ export function* listValuesVariantsOf<T>({ snapshot, options }: QueryContext<T>,
         set,
       }),
   }))
-}
-
-function* listUnusedValuesFiles({ chart }: InstallableChart, snapshot: Snapshot): Task<SourceFile[]> {
-  const candidates = snapshot.memo(listFittingFiles)(chart)
-  if (candidates.length === 0) return []
-  const { built, charts, includedCharts } = yield* snapshot.targets()
-  const allCharts = [...charts, ...includedCharts].map(each => each.chart)
-  const users = [...built.filter(target => !isPlain(target)), ...charts.filter(({ isNamed }) => isNamed)]
-  return candidates.filter(
-    file => !users.some(user => usesFile(user, file.path)) && isMeantFor(chart, file, allCharts, snapshot),
-  )
-}
-
-/** A chart is known by its name, and by the name of its folder. */
-const listNames = ({ name, folder }: Chart): string[] => [name, folder.split('/').at(-1) ?? ''].filter(Boolean)
-
-const isNamedAfter = (file: SourceFile, chart: Chart, { nameOf }: Snapshot): boolean =>
-  listNames(chart).some(name => hasNameAsWords(nameOf(file.path), name))
-
-/** A file such as shop-prod.yaml or shop/prod.yaml can have any further keys. A folder shop-redis is another chart's. */
-function fits(file: SourceFile, chart: Chart, snapshot: Snapshot): boolean {
-  const folders = snapshot.nameOf(file.path).split('/')
-  const fileName = folders.pop() ?? ''
-  const isNamed = listNames(chart).some(name => folders.includes(name) || hasNameAsWords(fileName, name))
-  return isValuesFileOf(chart, file, snapshot.project(), isNamed && !folders.some(folder => folder.startsWith('.')))
-}
-
-const listFittingFiles = (snapshot: Snapshot) =>
-  memoize((chart: Chart) =>
-    snapshot
-      .project()
-      .files.filter(file => fits(file, chart, snapshot) && !isSamplePath(relativePath(chart.folder, file.path)))
-      .filter(({ uri }) => !snapshot.settings.isIgnored?.(uri)),
-  )
-
-/**
- * Most charts read `image` and `service`. So if the path of a file outside of them names charts that it fits, it is only for
- * these. shop-db.yaml names the chart shop-db, and not shop.
- */
-function isMeantFor(chart: Chart, file: SourceFile, allCharts: readonly Chart[], snapshot: Snapshot): boolean {
-  if (isInsideFolder(file.path, chart.folder)) return true
-  const named = allCharts.filter(each => isNamedAfter(file, each, snapshot) && fits(file, each, snapshot))
-  const hasLongerName = named.some(({ name }) => name !== chart.name && hasNameAsWords(name, chart.name))
-  return named.length === 0 || (named.includes(chart) && !hasLongerName)
 }
