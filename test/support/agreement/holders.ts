@@ -3,6 +3,7 @@
  *
  * - Whoever `explain` allows has a row in the list, with and without `-n`. A doubt of the list is no excuse.
  * - `explain` does not deny a subject that has a row, even if its path to cluster-admin is only possible.
+ * - If `explain` is uncertain about a subject, the list has `dependsOn`, or the subject's rows are marked or only possible. A note is no doubt.
  *
  * "Allowed by these files" and "Denied by these files" count, because a list is about the same files.
  */
@@ -13,13 +14,24 @@ import { explainInput } from '../../../server/src/features/query/explain.ts'
 import { listHoldersOfInput } from '../../../server/src/features/query/permissions.ts'
 import type { Explanation, Holder, Holders } from '../../../server/src/index.ts'
 import type { OpenFolder } from './open-folder.ts'
-import { isPlainName, type Question, type Subject } from './rbac-questions.ts'
-
-export interface Comparison {
-  /** The number of verdicts that were compared with a list. */
-  readonly total: number
-  readonly violations: readonly string[]
-}
+import {
+  formatRequest,
+  formatUser,
+  isPlainName,
+  type Question,
+  type Subject,
+  sampleSubjects,
+} from './rbac-questions.ts'
+import {
+  type Comparison,
+  hasSameAssumptions,
+  isAllowed,
+  isInChart,
+  isMarked,
+  isUncertain,
+  quoteVerdict,
+  toComparison,
+} from './verdicts.ts'
 
 type Answer = Extract<Explanation, { kind: 'rbac' }>
 
@@ -33,9 +45,6 @@ interface Claim {
   readonly request: string
 }
 
-/** For each list, this many subjects are taken from the bindings, and as many from its rows. */
-const SUBJECTS_PER_SOURCE = 4
-
 export const listRows = ({ holders, possibleHolders = [] }: Holders): Holder[] => [...holders, ...possibleHolders]
 
 export function compareHolders({ snapshot, options }: OpenFolder, questions: readonly Question[]): Comparison {
@@ -46,9 +55,9 @@ export function compareHolders({ snapshot, options }: OpenFolder, questions: rea
   const claims = questions.flatMap(question => listClaims(question, whoMay, options.namespace))
   const judged = distinctBy(claims, ({ listRequest, request }) => `${listRequest}\n${request}`).flatMap(claim => {
     const answer = explain(claim.request)
-    return answer && isAllowed(answer) !== undefined ? [judge(claim, answer)] : []
+    return answer ? [judge(claim, answer)] : []
   })
-  return { total: judged.length, violations: judged.filter(violation => violation !== undefined) }
+  return toComparison(judged)
 }
 
 /** With a namespace in the configuration, a list without `-n` is only about that namespace. */
@@ -78,44 +87,31 @@ function listClaims(
   ]
 }
 
-function sampleSubjects<S extends Subject>(subjects: readonly S[]): S[] {
-  const canBeAsked = ({ kind, name, namespace }: Subject) =>
-    isPlainName(name) && (kind === 'ServiceAccount' ? isPlainName(namespace) : kind === 'Group' || isUser(kind, name))
-  return distinctBy(subjects.filter(canBeAsked), formatUser).slice(0, SUBJECTS_PER_SOURCE)
-}
-
-/** `--as nobody` asks about a failed authentication. */
-const isUser = (kind: string, name: string): boolean => kind === 'User' && name !== 'nobody'
-
-function formatUser({ kind, name, namespace }: Subject): string {
-  if (kind === 'Group') return `--as someone --as-group ${name}`
-  return kind === 'User' ? `--as ${name}` : `--as system:serviceaccount:${namespace}:${name}`
-}
-
-const formatRequest = (request: string, scope: string | undefined, subject: Subject): string =>
-  [request, scope === undefined ? [] : scope ? `-n ${scope}` : '-A', formatUser(subject)].flat().join(' ')
-
-/** It is undefined if the verdict leans neither way, or if the installations disagree. */
-function isAllowed({ word, likely = word, table }: Answer): boolean | undefined {
-  return table || (likely !== 'Allowed' && likely !== 'Denied') ? undefined : likely === 'Allowed'
-}
-
 function judge(claim: Claim, answer: Answer): string | undefined {
   const { listRequest, subject, request } = claim
   const name = `${subject.kind} ${formatHolderAddress(subject)}`
-  const verdict = `but whichrule explain "${request}" says:\n  ${answer.verdict}`
-  if (isAllowed(answer))
-    return hasRowFor(claim, answer) ? undefined : `whichrule permissions "${listRequest}" omits ${name}, ${verdict}`
-  return isListed(claim, answer) ? `whichrule permissions "${listRequest}" lists ${name}, ${verdict}` : undefined
+  const [command, verdict] = [`whichrule permissions "${listRequest}"`, `but ${quoteVerdict(request, answer)}`]
+  if (isAllowed(answer) === true && listRowsFor(claim, answer).length === 0)
+    return `${command} omits ${name}, ${verdict}`
+  if (isAllowed(answer) === false && isListed(claim, answer)) return `${command} lists ${name}, ${verdict}`
+  return isUncertain(answer) && isDefinite(claim, answer)
+    ? `${command} is definite about ${name}, ${verdict}`
+    : undefined
+}
+
+function isDefinite(claim: Claim, answer: Answer): boolean {
+  const { dependsOn, possibleHolders = [] } = claim.list
+  const rows = listRowsFor(claim, answer)
+  return dependsOn.length === 0 && !rows.some(row => isMarked(row) || possibleHolders.includes(row))
 }
 
 const isSameSubject = (a: Subject, b: Subject): boolean => formatUser(a) === formatUser(b)
 
-function isListed({ list, subject, scope }: Claim, { assumptions }: Answer): boolean {
+function isListed({ list, subject, scope }: Claim, answer: Answer): boolean {
   const rows = listRows(list).filter(row => isSameSubject(row, subject))
   if (scope === undefined) return !rows.every(onlyLacksRole)
   // `explain` installs a chart without an installer in the account's namespace, which also moves its RoleBindings.
-  const isSameRelease = assumptions.every(assumption => list.assumptions.includes(assumption))
+  const isSameRelease = hasSameAssumptions(answer, list)
   return rows.some(row => row.grantedIn === '' || (row.grantedIn === scope && (isSameRelease || !isInChart(row))))
 }
 
@@ -126,9 +122,9 @@ function isListed({ list, subject, scope }: Claim, { assumptions }: Answer): boo
 const onlyLacksRole = ({ steps, onlyIn, grantedIn }: Holder): boolean =>
   steps?.[0]?.possibility === 'have a role that was not read' && (onlyIn !== undefined || grantedIn === null)
 
-function hasRowFor({ list, subject, scope }: Claim, answer: Answer): boolean {
+function listRowsFor({ list, subject, scope }: Claim, answer: Answer): Holder[] {
   const rows = listRows(list).filter(({ grantedIn }) => scope !== '' || grantedIn === '')
-  return rows.some(row => standsFor(row, subject, answer))
+  return rows.filter(row => standsFor(row, subject, answer))
 }
 
 function standsFor(row: Holder, subject: Subject, { uri, outcome }: Answer): boolean {
@@ -138,5 +134,3 @@ function standsFor(row: Holder, subject: Subject, { uri, outcome }: Answer): boo
   // Files without a namespace, and a chart without an installer, are applied where the request says. A release always has a namespace.
   return isInChart(row) ? row.uri === uri && row.namespace !== '' : row.namespace === ''
 }
-
-const isInChart = ({ uri }: Holder): boolean => /(^|\/)templates\//.test(uri)

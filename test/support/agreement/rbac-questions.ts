@@ -56,7 +56,7 @@ function askAboutBinding({ metadata, roleRef, subjects }: AnyBinding, roles: rea
   const role = roles.find(({ kind, metadata }) => kind === roleRef.kind && metadata.name === roleRef.name)
   const namespaces = [metadata.namespace, ...subjects.map(({ namespace }) => namespace)]
   return {
-    request: (role && listGrantedRequests(role)[0]) ?? USUAL_REQUEST,
+    request: (role && listGrantedRequests(role.rules)[0]) ?? USUAL_REQUEST,
     namespace: namespaces.find(namespace => namespace && isPlainName(namespace)) ?? 'default',
     subjects: subjects.map(({ kind, name, namespace }) => ({
       kind,
@@ -66,7 +66,9 @@ function askAboutBinding({ metadata, roleRef, subjects }: AnyBinding, roles: rea
   }
 }
 
-function listGrantedRequests({ rules }: AnyRole): string[] {
+type Rule = Readonly<Record<'verbs' | 'apiGroups' | 'resources' | 'resourceNames', readonly string[]>>
+
+export function listGrantedRequests(rules: readonly Rule[]): string[] {
   const requests = rules.flatMap(({ verbs: [verb], apiGroups: [group], resources: [resource], resourceNames }) => {
     if (verb === undefined || group === undefined || resource === undefined || resourceNames.length > 0) return []
     if (resource === '*') return USUAL_REQUEST
@@ -84,3 +86,24 @@ function mergeQuestions(questions: readonly Question[]): Question[] {
     subjects: (groups.get(keyOf(question)) ?? []).flatMap(({ subjects }) => subjects),
   }))
 }
+
+/** For each list, this many subjects are taken from the bindings, and as many from its rows. */
+const SUBJECTS_PER_SOURCE = 4
+
+export function sampleSubjects<S extends Subject>(subjects: readonly S[]): S[] {
+  const canBeAsked = ({ kind, name, namespace }: Subject) =>
+    isPlainName(name) && (kind === 'ServiceAccount' ? isPlainName(namespace) : kind === 'Group' || isUser(kind, name))
+  return distinctBy(subjects.filter(canBeAsked), formatUser).slice(0, SUBJECTS_PER_SOURCE)
+}
+
+/** `--as nobody` asks about a failed authentication. */
+const isUser = (kind: string, name: string): boolean => kind === 'User' && name !== 'nobody'
+
+export function formatUser({ kind, name, namespace }: Subject): string {
+  if (kind === 'Group') return `--as someone --as-group ${name}`
+  return kind === 'User' ? `--as ${name}` : `--as system:serviceaccount:${namespace}:${name}`
+}
+
+/** `scope` is a namespace, "" for `-A`, or undefined for a path to cluster-admin. */
+export const formatRequest = (request: string, scope: string | undefined, subject: Subject): string =>
+  [request, scope === undefined ? [] : scope ? `-n ${scope}` : '-A', formatUser(subject)].flat().join(' ')
