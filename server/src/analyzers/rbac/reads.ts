@@ -10,7 +10,7 @@ import { canScopeHold, type Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import { listScalarTexts } from '../../yaml/walk.ts'
+import { listMappings, listScalarTexts } from '../../yaml/walk.ts'
 import { type GapQuestion, isNamedParticipant, type Participant, type Reads, readLabelKeys } from '../contract/reads.ts'
 import { findPossibleEscalations, matchEscalationTable } from './analysis/escalation/escalations.ts'
 import { type AnyBinding, isBindingModel, isRoleModel, type PolicyRule } from './model/model.ts'
@@ -54,12 +54,31 @@ function canGrant({ scope, object }: Gap, { participants, request }: GapQuestion
 /** The values are not rendered, so this is only a search in their keys and strings, which can contain YAML. */
 function isNamedInValues({ name = '', namespace = '' }: Participant, installer: KubernetesObject | undefined): boolean {
   const text = listScalarTexts(installer?.root).join('\n')
-  const words = text.split(/[\s"',:[\]{}]+/)
-  if (words.includes('subjects')) return text.split(/[\s"',[\]{}]+/).includes(name)
-  const followsAccountKey = (word: string, i: number) =>
-    word === name && words.slice(Math.max(i - 3, 0), i).some(key => /serviceAccount/i.test(key))
-  return words.some(followsAccountKey) && words.includes(namespace)
+  const words = splitWords(text)
+  if (words.includes('subjects') && text.split(/[\s"',[\]{}]+/).includes(name)) return true
+  if (!words.includes(name) || !words.includes(namespace)) return false
+  const isBelowKey = (wanted: string, key: RegExp) =>
+    words.some((word, i) => word === wanted && words.slice(Math.max(i - 3, 0), i).some(before => key.test(before))) ||
+    listWordsBelow(key, installer).includes(wanted)
+  // A name next to a single namespace usually refers to another kind of object, such as a Gateway.
+  const isNameRepeated = name !== namespace || words.indexOf(name) < words.lastIndexOf(name)
+  return isBelowKey(name, ACCOUNT_KEY) || (isBelowKey(namespace, NAMESPACES_KEY) && isNameRepeated)
 }
+
+const ACCOUNT_KEY = /[Aa]ccount|ACCOUNT|^sa(?:$|[A-Z_])|[a-z]S[Aa]$/
+
+/** The namespaces in which a chart works, and so creates roles and bindings, as in "jobNamespaces". */
+const NAMESPACES_KEY = /namespaces$/i
+
+/** Also splits "shop/web", but no URL or path of an image. */
+const splitWords = (text: string): string[] =>
+  text.split(/[\s"',:[\]{}]+/).flatMap(word => (/^[\w-]+\/[\w.-]+$/.test(word) ? word.split('/') : word))
+
+const listWordsBelow = (key: RegExp, installer: KubernetesObject | undefined): string[] =>
+  listMappings(installer?.root)
+    .flatMap(({ entries }) => entries)
+    .filter(entry => listScalarTexts(entry.key).some(text => key.test(text)))
+    .flatMap(({ value }) => listScalarTexts(value).flatMap(splitWords))
 
 /** Tests whether an object is a role with one of these names, or one that such a role aggregates. */
 export function createRoleTest(
