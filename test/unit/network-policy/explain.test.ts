@@ -348,7 +348,7 @@ spec: {podSelector: {matchLabels: {app: cache}}}
     const rules = '[{ from: [{ namespaceSelector: {}, podSelector: { matchLabels: { app: web } } }] }]'
     assert.equal(ask('10.244.0.7 -> db/postgres 5432', ingress(rules), `${pod}---${POSTGRES}`).outcome.allowed, true)
     const askFrom = (address: string) => ask(`${address} -> db/postgres 5432`, ingress(rules), `${pod}---${POSTGRES}`)
-    assert.equal(askFrom('10.0.0.8').outcome.allowed, false)
+    assert.equal(askFrom('203.0.113.8').outcome.allowed, false)
     // This address can be another replica.
     assert.equal(askFrom('10.244.0.8').outcome.allowed, 'depends')
   })

@@ -44,7 +44,7 @@ test.for([
 test.for([
   ['(tier=api) -> (tier=cache) 11211', 'Allowed', '(tier=cache) is assumed to be in namespace shop'],
   ['(tier=api) -> (tier=cache) 80', 'Denied', '(tier=api) is assumed to be in namespace shop'],
-  ['10.0.0.1 -> (tier=cache) 11211', 'Denied', '(tier=cache) is assumed to be in namespace shop'],
+  ['203.0.113.1 -> (tier=cache) 11211', 'Denied', '(tier=cache) is assumed to be in namespace shop'],
   ['ops -> shop/(tier=cache) 11211', 'Allowed', 'ops is a namespace, and is read as ops/*'],
 ] as const)('%s is %s, and states how its ends were read', ([request, word, note]) => {
   const answer = ask(request)

@@ -1,4 +1,5 @@
 import type { ConnectionRequest } from '../../../api/request.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
@@ -22,8 +23,8 @@ interface EndpointBase {
   requestName?: string
   /** The possible locations, if they are known more precisely than `locationsOfEndpoint` would infer. */
   locations?: readonly Location[]
-  /** Assumptions about this end count as unknown facts; see doubts.ts. */
-  isDoubted?: boolean
+  /** If set, assumptions about this end count as unknown facts, and the files of this cluster can add doubts; see doubts.ts. */
+  doubtedIn?: ManifestIndex
   /** The HTTP request that the destination gets. Only `explain` sets it. */
   http?: ConnectionRequest['http']
 }
@@ -44,6 +45,8 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   isNamespaceIncomplete?: boolean
   /** No file has its namespace, which is assumed to have only the label with its name. */
   isNamespaceAssumed?: boolean
+  /** `namespaceLabels` are those of a manifest, to which a command can add labels. */
+  hasNamespaceManifest?: boolean
   /** It stands in for the cluster DNS, whose pods are assumed to listen on port 53. */
   isDnsPortAssumed?: boolean
   /** ipBlocks are compared with its unknown address. By default, they are assumed not to match. */

@@ -121,7 +121,7 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
 
 /** Adds the conditions of a doubted end to an ipBlock's definite result. */
 function doubtBlock(matches: Truth, block: IPBlock, end: Endpoint, api: PolicyApi | undefined): Truth {
-  const parsed = end.isDoubted && parseValidParts(block)
+  const parsed = end.doubtedIn && parseValidParts(block)
   if (!parsed || hasConditions(matches)) return matches
   return end.type === 'pod'
     ? doubtPodInBlock(matches, parsed, end, api === 'admin')

@@ -57,6 +57,8 @@ export interface PolicyIndex {
   candidates(pod: PodEndpoint): readonly IndexedPolicy[]
   /** Cilium is assumed to be the network plugin, because the cluster has a Cilium policy, or Hubble saw the request. */
   isCilium: boolean
+  /** The same policies, if the network plugin is Cilium. */
+  withCilium(): PolicyIndex
   /** The patterns of all dns rules of Cilium. */
   lookups: readonly string[]
   /** The policies of other engines, which are not evaluated. */
@@ -114,6 +116,7 @@ export function indexPolicies(
     adminAndCiliumPolicies,
     applicableIn,
     isCilium,
+    withCilium: () => indexPolicies(objectsIn, read, cluster, true),
     lookups: [...new Set(acceptedPolicies.flatMap(dnsLookupsOfPolicy))],
     candidates: pod =>
       mayHaveOtherLabels(pod)

@@ -5,7 +5,6 @@
 
 import { listAnd } from '../../../base/wording.ts'
 import { formatConditions } from '../../contract/truth.ts'
-import { isApiServer } from '../evaluate/api-server.ts'
 import { isDoubt } from '../evaluate/doubts.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 
@@ -57,17 +56,3 @@ const withoutAssumptionNotes = (evaluated: EvaluatedConnection): EvaluatedConnec
   ...evaluated,
   outcome: { ...evaluated.outcome, assumes: evaluated.outcome.assumes.filter(name => !REPLACED.includes(name)) },
 })
-
-/**
- * Returns a note if Cilium would deny a connection with kube-apiserver or a node. By default, its ipBlocks match no node,
- * and the files rarely show which plugin a cluster has.
- */
-export function describeCiliumDenial(
-  { outcome, resolvedConnection: { from, to } }: EvaluatedConnection,
-  reevaluateWithCilium: () => EvaluatedConnection,
-): string[] {
-  const node = [from, to].find(end => end.type === 'address' && end.isNode)
-  if (!node || outcome.allowed === false || reevaluateWithCilium().outcome.allowed !== false) return []
-  const condition = isApiServer(node) ? ', if kube-apiserver runs on a node' : ''
-  return [`With Cilium's default options: denied${condition}`]
-}

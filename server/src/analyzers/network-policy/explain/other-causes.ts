@@ -2,17 +2,12 @@
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { mayBeInGap } from '../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
-import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import { mayReachDns } from '../analysis/dns.ts'
 import { isApiServer } from '../evaluate/api-server.ts'
 import { isLoopback } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { isNodeEndpoint, locationsOfEndpoint, WORLD } from '../evaluate/locations.ts'
-import type { Peer } from '../model/model.ts'
+import { isNodeEndpoint } from '../evaluate/locations.ts'
 import type { EvaluatedConnection } from './outcome.ts'
-import { resolveDestination, resolveTargetPort } from './resolve-ends.ts'
-import type { SideResult } from './results.ts'
-import { listServicesOfPod } from './service-port.ts'
 
 /**
  * Returns notes on why an allowed connection can still fail: it goes to a loopback address, or the client cannot reach
@@ -27,34 +22,6 @@ export function otherCausesOfFailure(evaluated: EvaluatedConnection, isDnsBlocke
   if (!isDnsBlocked) return []
   return [`But ${from.title} cannot resolve the destination's name, because its egress to the cluster DNS is denied`]
 }
-
-/** Returns a note if a Service may replace the address of an outside client that is only allowed for that address. */
-export function describeReplacedSource({ resolvedConnection, ingress, ports }: EvaluatedConnection): string[] {
-  const { connection, from, to } = resolvedConnection
-  if (to.type !== 'pod' || locationsOfEndpoint(from) !== WORLD || !isAllowedOnlyByNarrowBlocks(ingress)) return []
-  const { cluster } = ingress.context
-  const named = resolveDestination(connection, cluster).service
-  const service = (named ? [named] : listServicesOfPod(to, cluster)).find(
-    service =>
-      service.mayReplaceSource &&
-      (ports ||
-        service.ports.some(({ port }) => resolveTargetPort(service, to, { ...connection, port }) === connection.port)),
-  )
-  if (!service) return []
-  const title = formatNamespacedName(service.namespace, service.name)
-  return [
-    `The pod may see a node's address instead of ${from.title}, unless Service ${title} has externalTrafficPolicy: Local`,
-  ]
-}
-
-function isAllowedOnlyByNarrowBlocks({ verdict, why, policies }: SideResult): boolean {
-  if (verdict !== 'allowed' || why !== 'policies') return false
-  return policies
-    .flatMap(({ rules }) => rules.filter(({ matches }) => matches))
-    .every(({ peers }) => peers.length > 0 && peers.every(({ matches, peer }) => !matches || isNarrow(peer)))
-}
-
-const isNarrow = ({ ipBlock }: Peer): boolean => ipBlock !== undefined && !ipBlock.cidr.endsWith('/0')
 
 /** Checks whether only DNS is blocked. It is not blamed if a source that could not be read may have a policy that allows it. */
 export function isOnlyDnsBlocked(

@@ -9,6 +9,7 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatEnd } from '../../../request/line/connection.ts'
 import { withDoubts } from '../evaluate/doubts.ts'
 import { type DoubtedConnection, doubtAssumptions } from './opposite-assumptions.ts'
+import { doubtOtherVerdicts } from './other-verdicts.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 import { doubtPodAddresses } from './pod-addresses.ts'
 import type { AdjustEnd } from './resolve-ends.ts'
@@ -39,11 +40,13 @@ export function* compareWorkloads(
   cluster: ManifestIndex,
 ): Task<ComparedReadings> {
   const readings = yield* flatMapTask(listSelectedConnections(placed, cluster), ({ connection, notes }) => {
-    const doubted = doubtAssumptions(evaluate(connection), () => evaluate(connection, withDoubts))
-    const { evaluated, doubts } = doubted
-    const ofAddresses = doubtPodAddresses(evaluated, placed)
-    const allNotes = [...doubted.notes, ...ofAddresses.notes, ...notes, ...describeLookedUpName(connection, evaluated)]
-    const allDoubts = [...doubts, ...ofAddresses.doubts, ...listPortDoubts(connection, evaluated)]
+    const asAssumed = evaluate(connection)
+    const doubtedIn = canHintsMatter(asAssumed) ? cluster : { ...cluster, listTexts: undefined }
+    const doubted = doubtAssumptions(asAssumed, () => evaluate(connection, end => withDoubts(end, doubtedIn)))
+    const { evaluated } = doubted
+    const parts = [doubtOtherVerdicts(evaluated, placed), doubted, doubtPodAddresses(evaluated, placed)]
+    const allNotes = [...parts.flatMap(part => part.notes), ...notes, ...describeLookedUpName(connection, evaluated)]
+    const allDoubts = [...parts.flatMap(part => part.doubts), ...listPortDoubts(connection, evaluated)]
     return [{ connection, evaluated, notes: allNotes, doubts: allDoubts }]
   })
   const shown = readings.find(reading => readAllowed(reading) !== true) ?? (readings[0] as ComparedReadings)
@@ -64,6 +67,10 @@ export function* compareWorkloads(
     notes: [`It ${otherVerdict} for ${nameWorkloads(differing)}`, ...notes],
   }
 }
+
+/** The search for hints reads files. A hint only lets more peers match, so a port that NetworkPolicies allow stays allowed. */
+const canHintsMatter = ({ outcome, ports, egress }: EvaluatedConnection): boolean =>
+  outcome.allowed !== true || ports !== undefined || egress.context.index.adminAndCiliumPolicies.length > 0
 
 /**
  * Returns a doubt if the destination has no port of the requested name in this installation. Such a request is only

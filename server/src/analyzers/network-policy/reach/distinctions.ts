@@ -6,6 +6,7 @@ import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { withCiliumLabels } from '../evaluate/peer.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
 import { selectPolicies } from '../evaluate/selection.ts'
+import { listSourceReplacingServices } from '../explain/other-verdicts.ts'
 import type { NetworkPolicyRule } from '../model/model.ts'
 
 /** What the policies of a cluster can distinguish pods by. Most labels and ports appear in no policy. */
@@ -34,6 +35,7 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
     ...rules.flatMap(podSelectorsIn),
   ])
   const policyPorts = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
+  const admitsBlocks = policies.some(({ ingress }) => ingress.some(({ peers }) => peers.some(peer => peer.ipBlock)))
   // All values that no selector contains are equivalent.
   const labelsOf = (pod: PodEndpoint) =>
     [...pod.labels, ...(index.isCilium ? withCiliumLabels(pod).labels : [])]
@@ -55,7 +57,8 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
       const isNode = hostNetwork && index.adminAndCiliumPolicies.length > 0
       const distinguishingTitle =
         (isNode || workload?.mayUseHostNetwork || openKeys.some(key => selectorValuesByKey.has(key))) && pod.title
-      const flags = [portsKnown, hostNetwork, incomplete, pod.isDoubted, pod.isDnsPortAssumed, isInAmbientMesh(pod)]
+      const doubts = pod.doubtedIn && [pod.isNamespaceAssumed === true, pod.hasNamespaceManifest === true]
+      const flags = [portsKnown, hostNetwork, incomplete, doubts, pod.isDnsPortAssumed, isInAmbientMesh(pod)]
       return JSON.stringify([
         namespace || [...pod.namespaceLabels],
         labelsOf(pod),
@@ -63,6 +66,7 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
         podIPs.map(formatIp),
         distinguishingTitle,
         flags,
+        admitsBlocks && pod.doubtedIn && listSourceReplacingServices(pod, pod.doubtedIn),
       ])
     },
     openKeys(pod) {

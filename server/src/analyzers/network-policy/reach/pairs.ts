@@ -1,18 +1,11 @@
 import type { ReachAddresses } from '../../../api/reach.ts'
-import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { formatIpRange } from '../../../kubernetes/ip-ranges.ts'
-import { type AddressGroup, groupAddressesByRules } from '../analysis/address-groups.ts'
 import { isInAmbientMesh, isTunneled, throughTunnel } from '../evaluate/ambient-mesh.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import type { Evaluator } from '../evaluate/evaluator.ts'
-import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
-import { formatAddresses } from './address-words.ts'
+import { createOutsideVerdicts, type ReachContext } from './outside.ts'
 import type { PodClass } from './pod-classes.ts'
-import type { Sides } from './sides.ts'
-import { isCertainDenial, type VerdictNumbers } from './verdicts.ts'
+import { isCertainDenial } from './verdicts.ts'
 
 /** Looks up the verdicts for pairs of ends, as indexes into the verdict table. */
 export interface Pairs {
@@ -34,8 +27,9 @@ export interface Pairs {
 export function* evaluateClassPairs(
   classes: readonly PodClass[],
   inScopeCount: number,
-  { evaluator, sides, verdicts }: { evaluator: Evaluator; sides: Sides; verdicts: VerdictNumbers },
+  context: ReachContext,
 ): Task<Pairs> {
+  const { evaluator, sides, verdicts } = context
   const isInMesh = classes.some(({ pod }) => isInAmbientMesh(pod))
   const numberSide = (side: TrafficSide) => (from: Endpoint, to: Endpoint) => {
     const decision = evaluator.side(side, from, to)
@@ -59,7 +53,7 @@ export function* evaluateClassPairs(
     rows[from.number]?.egress[to.number] ?? egress(from.selectedEnd, to.pod)
   const ingressOf = (from: PodClass, to: PodClass) =>
     rows[to.number]?.ingress[from.number] ?? ingress(from.pod, to.selectedEnd)
-  const addressesFor = createAddresses(evaluator)
+  const listOutsideVerdicts = createOutsideVerdicts(context)
   return {
     between: (from, to) => verdicts.numberOf(egressOf(from, to), ingressOf(from, to)),
     isDenied: (from, to) => isCertainDenial(egressOf(from, to)) || isCertainDenial(ingressOf(from, to)),
@@ -68,43 +62,7 @@ export function* evaluateClassPairs(
       const singlePod = { ...selectedEnd, podName: '' }
       return verdictOf(singlePod, singlePod)
     },
-    outside: ({ selectedEnd }, side) =>
-      addressesFor(side, selectedEnd).map(({ title, ranges, example }) => ({
-        title,
-        ranges,
-        ...(example.requestName !== undefined && { requestName: example.requestName }),
-        verdict: side === 'egress' ? verdictOf(selectedEnd, example) : verdictOf(example, selectedEnd),
-      })),
+    outside: (pods, side) => listOutsideVerdicts(pods.selectedEnd, side),
     isIsolated: (side, { selectedEnd }) => sides.numberPolicies(side, evaluator.policies(side, selectedEnd)).length > 0,
   }
-}
-
-interface Addresses extends Omit<ReachAddresses, 'verdict'> {
-  /** All addresses of the group have the same result as this one. */
-  example: Endpoint
-}
-
-/**
- * Returns a function that groups all addresses by which of a pod's rules match them. The groups are cached per list of
- * policies.
- */
-function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
-  const internedExamples = new Map<string, Endpoint>()
-  const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => ({
-    title:
-      example.title || (!isMatched && i > 0 && ranges[0]?.family === 4 ? 'any other address' : formatAddresses(ranges)),
-    ranges: ranges.map(formatIpRange),
-    example: getOrAdd(
-      internedExamples,
-      `${example.title} ${example.hostName} ${ranges[0]?.family} ${ranges[0]?.first}`,
-      example,
-    ),
-  })
-  const groupsFor = (side: TrafficSide) =>
-    memoize((policies: ReturnType<Evaluator['policies']>) =>
-      groupAddressesByRules(policies, side, [], INPUT_LIMITS.reachAddressMatches).map(describe),
-    )
-  const groupsBySide = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }
-  const ungroupedAddresses = groupsBySide.egress([])
-  return (side, pod) => (pod.hostNetwork ? ungroupedAddresses : groupsBySide[side](evaluator.policies(side, pod)))
 }

@@ -3,14 +3,11 @@ import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../contract/reach.ts'
-import { hasConditions } from '../../contract/truth.ts'
 import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import { withDoubts } from '../evaluate/doubts.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { matchPeers } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
-import { opensPort } from '../evaluate/ports.ts'
 import { SIDES } from '../evaluate/selection.ts'
 import { resolveNamespace } from '../explain/resolve-ends.ts'
 import { findPodDistinctions } from './distinctions.ts'
@@ -46,10 +43,9 @@ export function* computeNetworkReach(
   const { members, placeholders } = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
   const hasDoubts = policies.some(canRestOnAssumption)
-  const pods = [
-    ...members.map(({ pod }) => (hasDoubts ? doubtMember(pod, policies, cluster) : pod)),
-    ...placeholders.map(({ pod }) => doubtClusterDns(withUnselectedAccount(pod), policies)),
-  ]
+  const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))].map(
+    pod => (hasDoubts || pod.isDnsPortAssumed ? doubtPod(pod, cluster) : pod),
+  )
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const memberClasses = podClasses.slice(0, members.length)
   const columnCount = members.length + new Set(podClasses).size - new Set(memberClasses).size
@@ -58,7 +54,7 @@ export function* computeNetworkReach(
   const scopeClassCount = new Set(podClasses.slice(0, affordableCount)).size
   const verdicts = createVerdictTable(scopeClassCount * distinctClasses.length > DISPLAY_LIMITS.pairsWithDenials)
   const sides = createSideTable()
-  const pairs = yield* evaluateClassPairs(distinctClasses, scopeClassCount, { evaluator, sides, verdicts })
+  const pairs = yield* evaluateClassPairs(distinctClasses, scopeClassCount, { evaluator, cluster, sides, verdicts })
   const inScopeCount = yield* countInScope(podClasses.slice(0, affordableCount), distinctClasses, pairs, scope)
   const scopedMembers = { members, inScope: inScopeCount }
   const originalPods = [...members, ...placeholders].map(({ pod }) => pod)
@@ -90,26 +86,18 @@ export function* computeNetworkReach(
   }
 }
 
-/** A doubted workload is evaluated apart from the selectors that fit it, which doubles the work. Only namespaces and addresses are doubted. */
+/** Only namespaces and addresses are doubted. */
 const canRestOnAssumption = ({ api, policy }: IndexedPolicy): boolean =>
   api !== 'kubernetes' ||
   [...policy.ingress, ...policy.egress].some(({ peers }) => peers.some(peer => peer.namespaceSelector || peer.ipBlock))
 
-/** As in `explain`, assumptions about a member can make its verdicts uncertain, also if only a selector describes it. */
-function doubtMember(pod: PodEndpoint, policies: readonly IndexedPolicy[], cluster: ManifestIndex): PodEndpoint {
-  if (pod.workload) return withDoubts(pod)
-  if (pod.isDnsPortAssumed || pod.namespace === '') return doubtClusterDns(pod, policies)
-  return { ...withDoubts(pod), isNamespaceAssumed: resolveNamespace(pod.namespace, cluster).isNamespaceAssumed }
-}
-
-/** A doubt about the cluster DNS is only worth a line if a lookup is affected. Other placeholders have exactly their labels. */
-function doubtClusterDns(pod: PodEndpoint, policies: readonly IndexedPolicy[]): PodEndpoint {
-  const doubted = withDoubts(pod)
-  const mayAllowLookup = (indexed: IndexedPolicy) =>
-    indexed.policy.egress.some(
-      rule => opensPort(rule, 'UDP', 53, pod) && hasConditions(matchPeers(rule, doubted, indexed)),
-    )
-  return pod.isDnsPortAssumed && policies.some(mayAllowLookup) ? doubted : pod
+/** As in `explain`, assumptions about a pod can make its verdicts uncertain, also if only a selector describes it. */
+function doubtPod(pod: PodEndpoint, cluster: ManifestIndex): PodEndpoint {
+  const doubted = withDoubts(pod, cluster)
+  // A placeholder for many namespaces stands for those with exactly its labels.
+  if (pod.workload || pod.namespace === '') return doubted
+  const { isNamespaceAssumed, hasNamespaceManifest } = resolveNamespace(pod.namespace, cluster)
+  return { ...doubted, isNamespaceAssumed, hasNamespaceManifest }
 }
 
 /** Lists the verdicts between a class of pods and each of the other classes, in both directions. */
