@@ -1,0 +1,68 @@
+/**
+ * Tries the targets that a query reads, and that are in no row (rule 4 in target-selection/README.md). For example, a chart
+ * has both pods, and Flux applies a default-deny policy to their namespace.
+ */
+
+import type { Task } from '../../../base/task.ts'
+import { policyObjects } from '../../snapshot/cluster.ts'
+import { isOperatorBundle } from '../../target-selection/contents.ts'
+import { mayHaveParticipant } from '../../target-selection/query.ts'
+import { without } from '../../targets/group.ts'
+import type { Target } from '../../targets/target.ts'
+import { isAccessQuery, type QueryContext } from '../context.ts'
+import { isDefinite, nameTargetAmong, type Row } from '../rows.ts'
+import { identifyTarget, varyRow } from './build.ts'
+import { runTrials, type Trial, toTrial } from './trials.ts'
+
+export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
+  const { selection, query, admittedIn } = context
+  if (!isAccessQuery(query) || rows.some(({ value }) => query.isFinal(value))) return []
+  const isAllowed = rows.every(({ value }) => query.isAllowed(value))
+  const seeksCause = query.isObserved !== undefined || query.assumesDenial
+  // "Allowed by these files" has no tick, so a note is enough, unless the user is looking for the cause of a denial.
+  const hasGap = rows.some(({ conditions }) => conditions.some(({ holdsIf }) => holdsIf === undefined))
+  if (isAllowed ? hasGap && !seeksCause : query.isObserved || !rows.every(isDefinite)) return []
+
+  // An answer shows the first cluster with a policy.
+  const firstWithPolicy = rows.find(({ cluster }) => admittedIn(cluster).accepted.memo(policyObjects).length > 0)
+  const extended = rows.filter((row, i) => i === 0 || row === firstWithPolicy)
+  return selection.addable.map(target =>
+    toTrial(
+      ...extended.map(row => ({
+        type: isAllowed ? ('omitted target' as const) : ('allowing target' as const),
+        scenario: varyRow(context, row, { type: 'add', added: identifyTarget(target) }),
+      })),
+    ),
+  )
+}
+
+/** Adds each target that got no row to the shown row. Returns the results that differ, and the targets whose effect is unknown. */
+export function* tryOmittedTargets<T>(context: QueryContext<T>, rows: readonly Row<T>[], shown: Row<T>) {
+  const { snapshot, selection, query } = context
+  // No further object can deny what RBAC allows. A target that seems to is an alternative with its own copy of a role.
+  if (!isAccessQuery(query) || query.isFinal(shown.value)) return { results: [], unread: [] }
+  const omitted = without(
+    selection.notIncluded,
+    rows.flatMap(({ cluster }) => cluster.targets),
+  )
+  const trials = omitted.map(target =>
+    toTrial({
+      type: 'not installed',
+      title: nameTargetAmong(target, shown.cluster.targets, snapshot),
+      scenario: varyRow(context, shown, { type: 'add', added: identifyTarget(target) }),
+    }),
+  )
+  const { tried, untried } = yield* runTrials(
+    context,
+    rows.flatMap(({ values }) => values),
+    trials,
+  )
+  const isUnread = (target: Target, i: number) =>
+    i >= omitted.length - untried ||
+    isOperatorBundle(target) ||
+    query.participants.some(participant => mayHaveParticipant(target, participant))
+  return {
+    results: tried.flatMap(({ effect, title = '', value }) => (effect ? { name: title, value } : [])),
+    unread: omitted.filter(isUnread),
+  }
+}

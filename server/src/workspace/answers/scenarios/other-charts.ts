@@ -1,0 +1,106 @@
+/** No file says which charts share a namespace, so the policies of other charts are tried at the ends of a connection. */
+
+import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
+import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { concatTask, mapTask, type Task } from '../../../base/task.ts'
+import { CLUSTER_DNS } from '../../../request/line/well-known-ends.ts'
+import { type ChartTarget, toReleaseOptions } from '../../charts/chart-target.ts'
+import { hasNameAsWords } from '../../files/paths.ts'
+import { isSamplePath } from '../../project/test-data.ts'
+import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from '../../target-selection/contents.ts'
+import {
+  describeEnd,
+  hasNoWorkloads,
+  listNetworkPolicies,
+  listPeerNamespaces,
+  listWrittenNamespaces,
+} from '../../target-selection/policies.ts'
+import { inOtherNamespace } from '../../target-selection/releases.ts'
+import { mentionsNetworkPolicy } from '../../target-selection/rendered-charts.ts'
+import { identifyInCluster } from '../../targets/conflicts.ts'
+import type { ReleaseId } from '../../targets/scenario.ts'
+import { areAlternatives, isEntryPoint, type Target } from '../../targets/target.ts'
+import type { QueryContext } from '../context.ts'
+import { listEndNamespaces } from '../ends.ts'
+import type { Row } from '../rows.ts'
+import { buildScenario, identifyRelease, varyRow } from './build.ts'
+import { extendRowName, type Trial } from './trials.ts'
+import { listValuesOfRelease } from './values-files.ts'
+
+/** Adds each chart that no row has, in the namespaces of the ends. A chart without workloads, or in the configured namespace, is also tried with its values files. */
+export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Task<Trial[]> {
+  const { snapshot, query, options } = context
+  const { targets } = row.cluster
+  // Flux and Argo CD say which charts they install.
+  if (targets.some(isEntryPoint)) return []
+  // A configuration's namespace is for all charts, unlike -n.
+  const configured = snapshot.settings.isNamespaceChosen ? undefined : options.namespace
+  const type = configured === undefined ? 'other target' : 'chart in the configured namespace'
+  const ofEnds = listEndNamespaces(targets, query.participants).filter(name => name !== CLUSTER_DNS.namespace)
+  const others = yield* renderOtherCharts(context)
+  const sources = others.length > 0 ? [...targets, ...(yield* snapshot.targets()).built, ...others] : []
+  const named = [...listWrittenNamespaces(sources), ...listPeerNamespaces(sources)]
+  const listNamespaces = ({ chart }: ChartTarget) => {
+    // If policies name a namespace after a chart, that is where it is.
+    const homes = named.filter(name => hasNameAsWords(name, chart.name))
+    return configured ? [configured] : ofEnds.filter(name => homes.length === 0 || homes.includes(name))
+  }
+  return yield* concatTask(others, function* (neighbor) {
+    const files = hasNoWorkloads(neighbor) || configured ? yield* listValuesOfRelease(neighbor, snapshot) : []
+    const valuesFiles = [...(maySelectAnEnd(neighbor, row, context) ? [[]] : []), ...files.map(({ path }) => [path])]
+    return valuesFiles.flatMap(paths =>
+      listNamespaces(neighbor).map(
+        namespace =>
+          function* () {
+            const added: ReleaseId = { ...identifyRelease(neighbor), namespace, ...toValuesOf(paths) }
+            const scenario = varyRow(context, row, { type: 'add', added })
+            const [release] = (yield* buildScenario(context, scenario)).targets
+            const title = [neighbor.path, ...paths]
+              .map(snapshot.nameOf)
+              .map(titleOfTarget)
+              .reduce(extendRowName, row.name)
+            return release && fitsBeside(release, targets) ? [{ type, title, scenario }] : []
+          },
+      ),
+    )
+  })
+}
+
+const toValuesOf = (valuesFiles: readonly string[]): Partial<ReleaseId> =>
+  valuesFiles.length > 0 ? { valuesFiles } : { onlyKinds: listPolicyKinds('network-policy') }
+
+/** Renders the network policies of the charts that no row has, and whose namespace nothing states. */
+function* renderOtherCharts<T>({ snapshot, selection, query, options }: QueryContext<T>): Task<ChartTarget[]> {
+  const used = selection.clusters.flatMap(({ targets }) => targets.map(({ path }) => path))
+  const others = (yield* snapshot.targets()).charts.filter(
+    ({ path, chart, definition, installation }) =>
+      !used.includes(path) &&
+      !selection.clusters.every(({ targets }) => targets.some(target => areAlternatives(target, { installation }))) &&
+      definition.namespace === undefined &&
+      used.some(usedPath => !isSamplePath(`${path}/`, snapshot.settings, usedPath)) &&
+      mentionsNetworkPolicy(chart),
+  )
+  return yield* mapTask(others, chart =>
+    chart.deploy({
+      ...inOtherNamespace(chart, query.participants, toReleaseOptions(options)),
+      onlyKinds: listPolicyKinds('network-policy'),
+    }),
+  )
+}
+
+/** Most charts only have policies for their own pods, and these need not be tried. */
+function maySelectAnEnd<T>(release: ChartTarget, { cluster }: Row<T>, { query }: QueryContext<T>): boolean {
+  const labels = query.participants.flatMap(end => describeEnd(end, cluster.targets).labels)
+  return listNetworkPolicies(release).some(
+    policy =>
+      findDeployedNamespace(policy, release) === ANYWHERE &&
+      (!requiresLabel(policy) || labels.some(each => canSelectLabels(policy, each))),
+  )
+}
+
+/** Helm refuses a release whose policy already exists, so that chart is not in this namespace. */
+function fitsBeside(release: Target, targets: readonly Target[]): boolean {
+  const taken = new Set(targets.flatMap(listNetworkPolicies).map(identifyInCluster))
+  const identities = listNetworkPolicies(release).map(identifyInCluster)
+  return identities.length > 0 && !identities.some(identity => identity !== undefined && taken.has(identity))
+}
