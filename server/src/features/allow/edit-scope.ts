@@ -8,26 +8,27 @@ import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { concatTask, flatMapTask, type Task } from '../../base/task.ts'
 import { canScopeHold, failsInRealTool, mistakeOf } from '../../cluster/gap.ts'
 import { prepareQuery } from '../../workspace/answers/ask.ts'
 import type { QueryContext } from '../../workspace/answers/context.ts'
 import { nameRows } from '../../workspace/answers/evaluate-rows.ts'
 import { findSourcePaths } from '../../workspace/answers/origins.ts'
-import { findDisabledParts, type Toggle } from '../../workspace/answers/readings/toggles.ts'
+import { buildScenario, identifyRelease, identifyTarget, varyRow } from '../../workspace/answers/scenarios/build.ts'
+import { findDisabledParts } from '../../workspace/answers/scenarios/toggles.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
-import { isChart } from '../../workspace/charts/chart-target.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
 import type { Cluster } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import type { TargetSelection } from '../../workspace/target-selection/clusters.ts'
 import { listPolicyKinds } from '../../workspace/target-selection/contents.ts'
-import { addTarget, type JoinedTargets, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { type JoinedTargets, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import { hasParticipant, mayHaveParticipant } from '../../workspace/target-selection/query.ts'
 import { toResource } from '../../workspace/targets/resource.ts'
-import { isEntryPoint, type Target } from '../../workspace/targets/target.ts'
+import { withGuesses } from '../../workspace/targets/scenario.ts'
+import type { Target } from '../../workspace/targets/target.ts'
 import {
   askForDenial,
   createDenialQuery,
@@ -146,9 +147,8 @@ const isAccountOf = ({ targets }: JoinedTargets, account: Participant): boolean 
   targets.some(target => hasParticipant(target, account) || mayHaveParticipant(target, account))
 
 /**
- * Rebuilds the cluster that denied a question (`question.copy`) from possibly edited files. Edits recreate all charts
- * and overlays, so the cluster is recognized by their paths. `printedDocuments` are new objects that fit into no file;
- * they count as applied.
+ * Rebuilds the cluster that denied a question (`question.copy`) from possibly edited files. `printed` has the new objects
+ * that fit into no file. They count as applied.
  */
 export function* findEditScope(
   edit: { snapshot: Snapshot; printed: readonly string[]; candidateEdits?: readonly CandidateEdit[] },
@@ -159,32 +159,19 @@ export function* findEditScope(
   const question = questionAfterEdits(originalQuestion, candidateEdits)
   const { copy } = question
   const preparedQuestion = yield* prepareQuestion(snapshot, question, options, copy !== undefined)
-  const closestCluster = findClosestCluster(preparedQuestion)
-  const toggles = copy?.toggleTitle === undefined ? [] : yield* togglesIn(closestCluster, question, snapshot)
-  const cluster = toggles.find(({ title }) => title === copy?.toggleTitle)?.cluster ?? closestCluster
-  const { namespace, canEditFiles, failedBuild } = toEditScope(preparedQuestion, closestCluster)
+  const { context, selection } = preparedQuestion
+  const added = selection.candidates.filter(({ path }) => copy?.knownPaths.has(path) === false).map(identifyTarget)
+  const scenario = copy
+    ? { ...copy.scenario, targets: [...copy.scenario.targets, ...added] }
+    : varyRow(context, { cluster: selection.clusters[0] as JoinedTargets })
+  const asInstalled = yield* buildScenario(context, scenario)
+  const cluster = copy?.toggle ? yield* buildScenario(context, withGuesses(scenario, copy.toggle.guess)) : asInstalled
+  const { namespace, canEditFiles, failedBuild } = toEditScope(preparedQuestion, asInstalled)
   return {
     ...toEditScope(preparedQuestion, withPrintedDocuments(cluster, printedDocuments, snapshot), namespace),
     canEditFiles,
     failedBuild,
   }
-}
-
-/** Finds the cluster with the most targets of `question.copy`. An added row is gone once an edit allows it, so it is rebuilt. */
-function findClosestCluster({ snapshot, question, selection }: PreparedQuestion): JoinedTargets {
-  const isOfCopy = (target: Target) => question.copy?.targetIds.has(identifyTarget(target))
-  const countShared = ({ targets }: JoinedTargets) => new Set(targets.filter(isOfCopy).map(identifyTarget)).size
-  const addedClusters = [...selection.addable, ...selection.releases]
-    .filter(isOfCopy)
-    .flatMap(target => selection.clusters.map(cluster => addTarget(snapshot, cluster, target)))
-  // An entry point can deny by itself, while an earlier row adds a policy to it that allows the connection.
-  const entryPointsAlone = selection.likeliest.filter(({ targets }) =>
-    targets.every(target => isEntryPoint(target) && isOfCopy(target)),
-  )
-  const clusters = [...entryPointsAlone, ...selection.clusters, ...addedClusters]
-  const closest = clusters.reduce((best, next) => (countShared(next) > countShared(best) ? next : best))
-  const present = closest.targets.filter(({ path }) => !question.copy?.absentPaths?.includes(path))
-  return present.length < closest.targets.length ? joinTargets(snapshot, present, closest.parts) : closest
 }
 
 const withPrintedDocuments = (
@@ -201,10 +188,6 @@ function targetOfDocuments(documents: readonly string[]): Target {
   return { source: 'output', path: '', files: new Set(), resources: objects.map(toResource), gaps: [], assumptions: [] }
 }
 
-function* togglesIn(cluster: JoinedTargets, question: Question, snapshot: Snapshot): Task<Toggle[]> {
-  return (yield* findDisabledParts(snapshot, cluster, listPolicyKinds(findQuestionAnalyzer(question).id))).toggles
-}
-
 /** Finds the alternative installations that deny the requests, such as the overlays dev and prod, most likely first. */
 export function* findDenyingInstallations(
   snapshot: Snapshot,
@@ -213,58 +196,40 @@ export function* findDenyingInstallations(
 ): Task<DenyingInstallation[]> {
   const preparedQuestion = yield* prepareQuestion(snapshot, question, options)
   const { selection, context } = preparedQuestion
-  const denyingCopies = yield* flatMapTask(selection.likeliest, cluster =>
-    toDenyingCopy(toEditScope(preparedQuestion, cluster), snapshot).map(copy => ({
-      ...copy,
-      ...describeReading(cluster, context),
-    })),
-  )
-  if (denyingCopies.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy')
-    return distinctCopies(denyingCopies, selection)
-
-  // A user who asks for an edit has seen a denial, so assume that a policy that is disabled in the files is enabled in
-  // the real cluster.
-  const copiesWithPolicyEnabled = yield* mapTask(selection.likeliest, function* (selectedCluster) {
-    const { namespace } = toEditScope(preparedQuestion, selectedCluster)
-    const copies = (yield* togglesIn(selectedCluster, question, snapshot)).flatMap(({ title, cluster }) =>
-      toDenyingCopy(toEditScope(preparedQuestion, cluster, namespace), snapshot).map(copy => ({
-        ...copy,
-        toggleTitle: title,
-      })),
-    )
-    return copies.slice(0, 1)
-  })
-  return distinctCopies(copiesWithPolicyEnabled.flat(), selection)
+  const releases = selection.releases.map(identifyRelease)
+  const knownPaths = new Set(selection.candidates.map(({ path }) => path))
+  const describe = (cluster: JoinedTargets, scope = toEditScope(preparedQuestion, cluster)): DenyingInstallation[] =>
+    nameDenyingTarget(scope, snapshot).map(name => ({
+      name,
+      scenario: varyRow(context, { cluster }),
+      releases,
+      knownPaths,
+    }))
+  // A user who asks for an edit has seen a denial, so a policy that the files disable is taken to be enabled in the cluster.
+  function* describeWithToggle(cluster: JoinedTargets): Task<DenyingInstallation[]> {
+    const { namespace } = toEditScope(preparedQuestion, cluster)
+    for (const toggle of (yield* findDisabledParts(snapshot, cluster, listPolicyKinds('network-policy'))).toggles) {
+      const toggled = yield* buildScenario(context, varyRow(context, { cluster }, toggle.guess))
+      const [copy] = describe(cluster, toEditScope(preparedQuestion, toggled, namespace))
+      if (copy) return [{ ...copy, toggle }]
+    }
+    return []
+  }
+  const denying = yield* flatMapTask(selection.likeliest, cluster => describe(cluster))
+  const triesToggles = denying.length === 0 && findQuestionAnalyzer(question).id === 'network-policy'
+  const copies = triesToggles ? yield* concatTask(selection.likeliest, describeWithToggle) : denying
+  // Rows that share the target at fault need only one edit.
+  return distinctBy(copies, ({ name }) => name)
 }
 
-/** Says how a cluster differs from what target selection finds, so that it can be rebuilt after an edit. */
-function describeReading<T>(
-  cluster: JoinedTargets,
-  { selection, readings }: QueryContext<T>,
-): Partial<DenyingInstallation> {
-  const reading = readings.get(cluster)
-  if (!reading?.isAdded) return {}
-  const placed = cluster.targets.filter(isChart)
-  const others = selection.releases.filter(({ path }) => !placed.some(release => release.path === path))
-  return { ownReleases: [...placed, ...others], absentPaths: reading.absentPaths }
-}
-
-/** Describes a denying cluster as a `DenyingInstallation`. Returns [] if the cluster allows the requests. */
-function toDenyingCopy({ candidate: cluster, findDenial }: EditScope, { nameOf }: Snapshot): DenyingInstallation[] {
+/** Names the target that denies the requests. Returns [] if the cluster allows them. */
+function nameDenyingTarget({ candidate: cluster, findDenial }: EditScope, { nameOf }: Snapshot): string[] {
   const denial = findDenial()
   if (!denial) return []
   const paths = cluster.targets.map(({ path }) => path)
   const denyingTargetPath = findSourcePaths(listBlamedObjects(denial), cluster).find(path => paths.includes(path))
-  const name = nameOf(denyingTargetPath ?? paths[0] ?? '')
-  return [{ name, paths: new Set(paths), targetIds: new Set(cluster.targets.map(identifyTarget)) }]
+  return [nameOf(denyingTargetPath ?? paths[0] ?? '')]
 }
-
-/** Identifies a target across edits. The path is not enough for a chart, which can have a row for each of two namespaces. */
-const identifyTarget = (target: Target) => (isChart(target) ? `${target.path} ${target.namespace}` : target.path)
-
-/** Rows that share the target at fault need only one edit. */
-const distinctCopies = (copies: readonly DenyingInstallation[], { releases }: TargetSelection): DenyingInstallation[] =>
-  distinctBy(copies, ({ name }) => name).map(copy => ({ ownReleases: releases, ...copy, releases }))
 
 /** Resolves an account's short name in the first installation that denies the request, or else in the first. */
 export function* resolveAccount(request: Request, snapshot: Snapshot, options: ExplainOptions): Task<Request> {
@@ -294,8 +259,6 @@ export function* findOtherDenyingTargets(
     const { namespace } = toEditScope(prepared, cluster)
     const scope = toEditScope(prepared, withPrintedDocuments(cluster, printed, snapshot), namespace)
     // If the edited target still denies, it does so together with other files.
-    return toDenyingCopy(scope, snapshot).map(({ name }) =>
-      name === question.copy?.name ? (rowNames[i] ?? name) : name,
-    )
+    return nameDenyingTarget(scope, snapshot).map(name => (name === question.copy?.name ? (rowNames[i] ?? name) : name))
   })
 }

@@ -9,10 +9,10 @@ import { type Condition, nameClusters, type Row } from './rows.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
 /** Names each cluster of the selection. */
-export function nameRows<T>({ snapshot, selection, readings }: QueryContext<T>): string[] {
-  const clusters = selection.clusters.filter(cluster => readings.get(cluster)?.name === undefined)
+export function nameRows<T>({ snapshot, selection, scenarios }: QueryContext<T>): string[] {
+  const clusters = selection.clusters.filter(cluster => scenarios.get(cluster)?.name === undefined)
   const names = nameClusters({ ...selection, clusters }, snapshot)
-  return selection.clusters.map(cluster => readings.get(cluster)?.name ?? names[clusters.indexOf(cluster)] ?? '')
+  return selection.clusters.map(cluster => scenarios.get(cluster)?.name ?? names[clusters.indexOf(cluster)] ?? '')
 }
 
 /** Evaluates each cluster, and adds the conditions for its unrendered templates and its gaps. */

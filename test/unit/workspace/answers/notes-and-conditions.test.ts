@@ -7,7 +7,7 @@ import { check, type WorkspaceOptions } from '../../../../server/src/index.ts'
 import { askSnapshot } from '../../../../server/src/workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../../../server/src/workspace/answers/context.ts'
 import { findOriginObjects } from '../../../../server/src/workspace/answers/origins.ts'
-import { findDisabledParts } from '../../../../server/src/workspace/answers/readings/toggles.ts'
+import { findDisabledParts } from '../../../../server/src/workspace/answers/scenarios/toggles.ts'
 import { selectTargets } from '../../../../server/src/workspace/target-selection/clusters.ts'
 import { denyAll, manifest, service, workload } from '../../../support/allow-manifests.ts'
 import {

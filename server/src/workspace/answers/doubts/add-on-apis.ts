@@ -10,8 +10,8 @@ import { joinTargets } from '../../target-selection/joined-targets.ts'
 import type { ChartRelease } from '../../targets/resource.ts'
 import type { Target } from '../../targets/target.ts'
 import { isAccessQuery, type QueryContext } from '../context.ts'
-import { createRemedy } from '../readings/reading.ts'
 import type { Condition, Row } from '../rows.ts'
+import { createRemedy } from '../scenarios/trials.ts'
 
 const REMEDY = createRemedy(
   'configure-targets',

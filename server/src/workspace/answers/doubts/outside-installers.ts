@@ -13,8 +13,8 @@ import { selectTargets } from '../../target-selection/clusters.ts'
 import { isEntryPoint } from '../../targets/target.ts'
 import { createQueryContext, type QueryContext, toSelectionQuery } from '../context.ts'
 import { evaluateRows } from '../evaluate-rows.ts'
-import { createRemedy } from '../readings/reading.ts'
 import { type Condition, isSameResult, type Row } from '../rows.ts'
+import { createRemedy } from '../scenarios/trials.ts'
 
 export function* findOutsideInstallers<T>(context: QueryContext<T>, row: Row<T>): Task<Condition[]> {
   const { snapshot, query } = context
