@@ -20,7 +20,7 @@ import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isPodsEnd } from '../../request/line/connection.ts'
 import type { FileNetwork, FilePod, FileService, NameLookups, PodsMatch } from '../../request/model/request-files.ts'
-import { type InstallableChart, isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
+import { isChart, toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Cluster } from '../../workspace/snapshot/cluster.ts'
 import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
@@ -31,10 +31,10 @@ import { admittedPolicies, validatePolicies } from '../../workspace/target-selec
 import { selectTargets } from '../../workspace/target-selection/clusters.ts'
 import { isAssumedNamespace, listPolicyKinds } from '../../workspace/target-selection/contents.ts'
 import type { JoinedTargets } from '../../workspace/target-selection/joined-targets.ts'
-import { addTarget, joinTargets } from '../../workspace/target-selection/joined-targets.ts'
+import { joinTargets } from '../../workspace/target-selection/joined-targets.ts'
 import { listTargetsFor, toQueryReleaseOptions } from '../../workspace/target-selection/list.ts'
 import { targetWithNames } from '../../workspace/target-selection/open-target.ts'
-import { findMatches, listParticipants } from '../../workspace/target-selection/participants.ts'
+import { findMatches } from '../../workspace/target-selection/participants.ts'
 import {
   isNamespacePolicyChart,
   listNetworkPolicies,
@@ -43,7 +43,6 @@ import {
 } from '../../workspace/target-selection/policies.ts'
 import { hasAnyParticipant, isSelectedByLabels } from '../../workspace/target-selection/query.ts'
 import { findRelated } from '../../workspace/target-selection/related.ts'
-import { deployForParticipants } from '../../workspace/target-selection/releases.ts'
 import { mayPrintValue } from '../../workspace/target-selection/rendered-charts.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { appliedObjects, isEnabled, isTestData } from '../../workspace/targets/target.ts'
@@ -199,7 +198,6 @@ function* describeNetwork(snapshot: Snapshot, destination: End, options: Explain
       targets.some(target => hasAnyParticipant(target, { participants: sources })),
     )
   }
-  const getNamespacePolicyCharts = onceTask(() => findNamespacePolicyCharts(snapshot, participants, namespace))
   return {
     pods: listFilePods(cluster).filter(pod => !hasPlaceholder(`${pod.namespace}/${pod.name}`)),
     services: listServices(cluster),
@@ -216,18 +214,7 @@ function* describeNetwork(snapshot: Snapshot, destination: End, options: Explain
       )
       return results.includes(false) ? false : (results.find(result => result === 'depends') ?? true)
     },
-    *screenAddedRows(connection) {
-      const releaseOptions = toQueryReleaseOptions(snapshot, options)
-      for (const chart of yield* getNamespacePolicyCharts()) {
-        const release = yield* deployForParticipants(chart, listParticipants(connection), releaseOptions)
-        const withSource = yield* listClustersWithSource(connection)
-        for (const joined of withSource.length > 0 ? withSource : [allTargets]) {
-          const result = yield* evaluateIn(addTarget(snapshot, joined, release), connection, namespace)
-          if (result !== true) return 'depends'
-        }
-      }
-      return true
-    },
+    hasPolicyCharts: onceTask(() => hasNamespacePolicyCharts(snapshot, participants, namespace)),
     *isAllowed(connection) {
       const [answer] = yield* answerRequest(connection, snapshot, options)
       const headlines = answer ? (answer.table ?? [answer.leaning ?? chooseVerdictWord(answer)]) : []
@@ -271,12 +258,12 @@ function* findPolicyCharts(
   })
 }
 
-/** Finds the charts that have no workloads, and a policy such as a default deny. */
-function* findNamespacePolicyCharts(
+/** Whether a chart has no workloads, and a policy such as a default deny. */
+function* hasNamespacePolicyCharts(
   snapshot: Snapshot,
   participants: readonly Participant[],
   namespace: string | undefined,
-): Task<InstallableChart[]> {
+): Task<boolean> {
   const { charts } = yield* snapshot.targets()
   const { releases } = yield* findRelated({
     charts,
@@ -286,7 +273,7 @@ function* findNamespacePolicyCharts(
     releaseOptions: toReleaseOptions({ namespace }),
     createTest: () => ({ isRelated: isNamespacePolicyChart }),
   })
-  return charts.filter(({ path }) => releases.some(release => release.path === path))
+  return releases.length > 0
 }
 
 function* evaluateIn(

@@ -98,11 +98,8 @@ export interface FileNetwork {
   hasGaps: boolean
   /** Quickly evaluates a connection in the installations of the destination, and in all files together. The worst result counts. */
   screen(connection: Connection): Task<boolean | 'depends'>
-  /**
-   * Evaluates a connection together with each chart that only has policies for its namespace, such as a default deny. A typed
-   * request gets a row for such a chart. No file says where it is installed, so its denial is never certain.
-   */
-  screenAddedRows(connection: Connection): Task<true | 'depends'>
+  /** Whether a chart only has policies for its namespace, such as a default deny. `screen` leaves it out. */
+  hasPolicyCharts(): Task<boolean>
   /** Whether the typed request is allowed, or only an unread source could deny it. This selects targets, which is slow. */
   isAllowed(connection: Connection): Task<boolean>
 }

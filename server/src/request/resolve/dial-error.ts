@@ -177,11 +177,16 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
 /** A chart with a default deny may cut off every pod, and would hide a likelier source. So it is only tried if there is none. */
 function* findLikeliestSuspects(
   destinations: readonly Destination[],
-  { pods, screen, screenAddedRows }: FileNetwork,
+  { pods, screen, hasPolicyCharts, isAllowed }: FileNetwork,
 ): Task<Suspects[]> {
   const suspects = yield* mapTask(destinations, destination => findSuspects(destination, pods, screen))
-  if (suspects.some(({ cutOff, mayBeCutOff }) => cutOff.length > 0 || mayBeCutOff.length > 0)) return suspects
-  return yield* mapTask(destinations, destination => findSuspects(destination, pods, screenAddedRows))
+  const hasSuspect = suspects.some(({ cutOff, mayBeCutOff }) => cutOff.length > 0 || mayBeCutOff.length > 0)
+  if (hasSuspect || !(yield* hasPolicyCharts())) return suspects
+  // No file says where such a chart is installed, so its denial is never certain.
+  function* ask(connection: Connection): Task<true | 'depends'> {
+    return (yield* isAllowed(connection)) || 'depends'
+  }
+  return yield* mapTask(destinations, destination => findSuspects(destination, pods, ask))
 }
 
 /** Screens the connection of each pod to the destination. Denied pods whose configuration mentions its host name suffice. */

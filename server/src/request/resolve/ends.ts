@@ -21,7 +21,7 @@ const NO_NETWORK: FileNetwork = {
   services: [],
   hasGaps: false,
   screen: () => completedTask(true),
-  screenAddedRows: () => completedTask(true),
+  hasPolicyCharts: () => completedTask(false),
   isAllowed: () => completedTask(true),
 }
 
