@@ -1,7 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import type { ReachParams, ReachPicture, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
+import type {
+  ReachOverview,
+  ReachParams,
+  ReachPicture,
+  ReachResult,
+  WorkloadsResult,
+} from '../../server/src/lsp/protocol.ts'
 import { cursor, startClient, type TestClient, URI, VSCODE } from '../support/lsp/client.ts'
+import {
+  admit,
+  app,
+  CLOSED,
+  deployment,
+  PADDING,
+  policy,
+  writeOverlays,
+} from '../unit/network-policy/reach/overlays.ts'
 
 const POLICY = `# ä😀
 apiVersion: networking.k8s.io/v1
@@ -171,4 +186,51 @@ test('Invalid parameters are rejected', async () => {
   await assert.rejects(client.connection.sendRequest('whichrule/reach', { textDocument: { uri: URI }, namespace: 1 }), {
     message: /namespace/,
   })
+})
+
+/** Opens two overlays that admit different workloads to db, and returns the page for dev. */
+async function askInDev<Result>(workloadCount: number, params: Partial<ReachParams>): Promise<Result> {
+  const names = ['db', ...Array.from({ length: workloadCount }, (_, i) => `app-${i}`)]
+  const toOwnPort = (name: string, i: number) =>
+    policy(name, { ...app(name), ingress: [{ ports: [{ port: 9000 + i }] }] })
+  const client = await startClient()
+  const files = writeOverlays([...names.map(name => deployment(name)), ...names.slice(1).map(toOwnPort), CLOSED], {
+    dev: { objects: [admit('in', app('app-0'), 80), ...PADDING] },
+    prod: { objects: [admit('in', app('app-1'), 81)] },
+  })
+  for (const { uri, text } of files) client.open(text, `file:///work/${uri}`)
+  return client.connection.sendRequest<Result>('whichrule/reach', {
+    textDocument: { uri: 'file:///work/dev/all.yaml' },
+    ...params,
+  })
+}
+
+function assertLinksToProd(result: ReachResult): void {
+  assert.deepEqual(
+    result.elsewhere?.map(({ title, rows }) => [
+      title,
+      rows.map(({ ports, text, because }) => [ports, text, because[0]?.place?.uri]),
+    ]),
+    [['Only in prod', [['TCP 81', 'shop/app-1 → shop/db', 'file:///work/prod/all.yaml']]]],
+  )
+}
+
+test('The picture names its installation, and links to the rules that only another one has', async () => {
+  const result = await askInDev<ReachPicture>(2, { workload: 'shop/db', nonce: 'once' })
+  assert.deepEqual([result.title, result.installation], ['Allowed connections in dev: shop/db', 'dev'])
+  assertLinksToProd(result)
+  assert.equal(result.lists[0]?.isReachedBy[0]?.because.at(-1)?.text, '; denied in prod')
+  assert.match(result.svg, /\(denied in prod\)/)
+  assert.doesNotMatch(result.svg, /Only in prod/)
+})
+
+test('The overview marks what another installation denies, and concludes for its own', async () => {
+  const result = await askInDev<ReachOverview>(8, {})
+  assertLinksToProd(result)
+  const markedRows = result.sections.flatMap(({ rows }) => rows).filter(row => row.deniedElsewhere)
+  assert.deepEqual(
+    markedRows.map(({ text, deniedElsewhere }) => [text, deniedElsewhere]),
+    [['from app-0', 'denied in prod']],
+  )
+  assert.equal(result.denied, 'Everything else is denied in dev.')
 })

@@ -53,6 +53,7 @@ const KNOW_ANALYZERS = [
   'server/src/features/usage/',
   'server/src/features/audit-policy-file.ts',
   'server/src/features/query/coverage.ts',
+  'server/src/features/query/reach.ts',
   'server/src/node/audit-log/',
 ]
 

@@ -5,6 +5,7 @@ import {
   formatHolderAddress,
   formatHolderLimit,
   formatNamespace,
+  formatPassedFilesLines,
   formatSource,
   formatTargetNotes,
   withPeriod,
@@ -40,7 +41,7 @@ export function renderPermissionsPage(
     ...(adminPath ? [renderUserPath(adminPath)] : []),
     actions.length > 0
       ? renderPermissionMatrix(permissions)
-      : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${formatSource(notes)}.</p>`,
+      : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${escapeXml(formatSource(notes))}.</p>`,
     ...(usage ? [renderUsage(usage, offer)] : []),
     ...(canReadLogs && !usage && actions.length > 0
       ? [`<p>${selectLogsHtml('Find Unused in Audit Logs...')}</p>`]
@@ -48,7 +49,11 @@ export function renderPermissionsPage(
     ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
     ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeXml(danger)}.</span></p>`),
     answerNotesHtml(
-      [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)],
+      [
+        ...(actions.length > 0 ? formatPassedFilesLines(notes) : []),
+        ...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []),
+        ...notesOf(notes),
+      ],
       notes,
       canDownload,
     ),
@@ -71,10 +76,10 @@ export function renderHolders(
     ...[absentObject?.sentence, absentObject?.error].flatMap(text =>
       text ? `<p>${escapeXml(withPeriod(text))}</p>` : [],
     ),
-    mainHtml || `<p>No one, according to ${formatSource(notes)}.</p>`,
+    mainHtml || `<p>No one, according to ${escapeXml(formatSource(notes))}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     forSomeNames.length > 0 ? `<h2>Only some named objects</h2>\n${holdersHtml(forSomeNames)}` : '',
-    answerNotesHtml(notesOf(notes), notes, canDownload),
+    answerNotesHtml([...(mainHtml ? formatPassedFilesLines(notes) : []), ...notesOf(notes)], notes, canDownload),
     foldDefaults(notes.byDefault),
     '</section>',
   ].join('\n')

@@ -1,7 +1,7 @@
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
-import type { ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
-import { linkToCommand, REVEAL } from '../page/html.ts'
+import type { ReachElsewhere, ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
+import { linkToCommand, REVEAL, sentencePartHtml } from '../page/html.ts'
 
 /** The command that explains a request, with the URI of the file and the request. */
 export const EXPLAIN = 'whichrule.showWhy'
@@ -9,7 +9,7 @@ export const EXPLAIN = 'whichrule.showWhy'
 const FILTER_LABEL = 'Filter by workload, namespace or port'
 
 /** A filter, a list for each section, and the sentence about what is denied. */
-export function renderOverview({ sections, denied }: ReachOverview, uri: string): string {
+export function renderOverview({ sections, elsewhere = [], denied }: ReachOverview, uri: string): string {
   const lists = sections.map(({ title, rows, isFolded }) => {
     const groups = groupBy(rows, ({ heading }) => heading)
     const list = Array.from(groups, ([heading, members]) => renderGroup(heading, members, uri)).join('\n')
@@ -19,9 +19,21 @@ export function renderOverview({ sections, denied }: ReachOverview, uri: string)
   })
   return `<input id="filter" type="search" placeholder="${FILTER_LABEL}" aria-label="${FILTER_LABEL}">
 <p id="matches" class="notes" role="status"></p>
-${lists.join('\n')}
+${[...lists, ...elsewhere.map(renderElsewhere)].join('\n')}
 <p id="denied">${escapeXml(denied)}</p>`
 }
+
+/** A row links to its rules, and not to an answer, because they are in another installation. */
+function renderElsewhere({ title, rows }: ReachElsewhere): string {
+  const items = rows.map(({ text, ports, names, because }) => {
+    const label = `<div>${escapeXml(text)} <span class="notes">(${because.map(sentencePartHtml).join('')})</span></div>`
+    return `<li class="row" data-names="${escapeXml([title, ports, ...names].join(' '))}">${label}${renderPorts(ports)}</li>`
+  })
+  return `<section><h2>${escapeXml(title)}</h2><div class="row-group"><ul class="rows">${items.join('\n')}</ul></div></section>`
+}
+
+const renderPorts = (ports: string): string =>
+  ports === '' ? '' : `<span class="port-list">${escapeXml(ports)}</span>`
 
 function renderGroup(heading: string, rows: readonly ReachOverviewRow[], uri: string): string {
   const items = rows.map(row => renderRow(row, uri)).join('\n')
@@ -30,13 +42,14 @@ function renderGroup(heading: string, rows: readonly ReachOverviewRow[], uri: st
 
 /** Renders a row of the connection overview. Its sign only repeats the heading, so screen readers skip it. */
 function renderRow(row: ReachOverviewRow, uri: string): string {
-  const { type, sign, text, ports, heading, names, pairs } = row
+  const { type, sign, text, ports, heading, names, pairs, deniedElsewhere } = row
   const signHtml = type === 'allowed' ? '' : `<span class="sign" aria-hidden="true">${escapeXml(sign)}</span> `
-  const label = signHtml + escapeXml(text)
+  const markHtml = deniedElsewhere ? ` <span class="notes">(${escapeXml(deniedElsewhere)})</span>` : ''
+  const label = signHtml + escapeXml(text) + markHtml
   const [example] = pairs
   const parts = [
     pairs.length > 1 ? renderMergedPairs(label, row, uri) : `<div>${label}</div>`,
-    ports === '' ? '' : `<span class="port-list">${escapeXml(ports)}</span>`,
+    renderPorts(ports),
     example ? renderExplainLink(example, uri) : '',
   ]
   return `<li class="row" data-names="${escapeXml([heading, text, ports, ...names].join(' '))}">${parts.join('')}</li>`

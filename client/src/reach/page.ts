@@ -1,5 +1,11 @@
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
-import type { ReachList, ReachResult, ReachRow, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
+import type {
+  ReachElsewhere,
+  ReachList,
+  ReachResult,
+  ReachRow,
+  WorkloadsResult,
+} from '../../../server/src/lsp/protocol.ts'
 import { answerNotesHtml, linkToCommand, renderPageHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
 import { OVERVIEW_STYLE, renderOverview } from './overview.ts'
 import { OVERVIEW_SCRIPT } from './overview-script.ts'
@@ -20,11 +26,16 @@ export function renderReachPage(result: ReachResult, focus: Focus, nonce: string
     const body = [top(OVERVIEW_STYLE), renderOverview(result, focus.uri), notes].join('\n')
     return renderPageHtml({ title, nonce, body, script: OVERVIEW_SCRIPT })
   }
+  const { svg, lists, installation, elsewhere = [] } = result
   const picture =
-    result.lists.length > 0
-      ? `<div class="picture" tabindex="0">${result.svg}</div>`
-      : '<p>No workloads in these files.</p>'
-  return renderPageHtml({ title, nonce, body: [top(''), picture, ...result.lists.map(listHtml), notes].join('\n') })
+    lists.length > 0
+      ? `<div class="picture" tabindex="0">${svg}</div>`
+      : `<p>No workloads in ${escapeXml(installation ?? 'these files')}.</p>`
+  const where = installation === undefined ? '' : ` in ${escapeXml(installation)}`
+  const heading =
+    installation === undefined ? [] : [`<p>The diagram and its lists show ${escapeXml(installation)}.</p>`]
+  const sections = [...lists.map(list => listHtml(list, where)), ...elsewhere.map(elsewhereHtml)]
+  return renderPageHtml({ title, nonce, body: [top(''), ...heading, picture, ...sections, notes].join('\n') })
 }
 
 const foldedNotesHtml = (notes: readonly string[]): string =>
@@ -41,15 +52,20 @@ function focusHtml({ uri, scope: shown, workloads: workloadsResult }: Focus): st
   return `<details class="focus"><summary>Focus on: <b>${name}</b></summary><ul>${links.join('')}</ul></details>`
 }
 
-const listHtml = ({ workloads, reaches, isReachedBy }: ReachList): string =>
+const listHtml = ({ workloads, reaches, isReachedBy }: ReachList, where: string): string =>
   `<section class="reach"><h2>${workloads.map(sentencePartHtml).join(', ')}</h2>
-${rowsHtml('incoming', isReachedBy)}${rowsHtml('outgoing', reaches)}</section>`
+${rowsHtml('incoming', isReachedBy, where)}${rowsHtml('outgoing', reaches, where)}</section>`
+
+function elsewhereHtml({ title, rows }: ReachElsewhere): string {
+  const tableRows = rows.map(({ text, ...row }) => rowOf({ ...row, with: text }))
+  return `<section class="reach"><h2>${escapeXml(title)}</h2>${tableHtml(['Ports', 'Connection', 'Reason'], tableRows)}</section>`
+}
 
 const PEER_HEADINGS = { incoming: 'Incoming from', outgoing: 'Outgoing to' } as const
 
 /** Renders the connections of one direction. The uncertain ones are folded below the others. */
-function rowsHtml(direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow[]): string {
-  if (rows.length === 0) return `<p>No ${direction} connections.</p>`
+function rowsHtml(direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow[], where: string): string {
+  if (rows.length === 0) return `<p>No ${direction} connections${where}.</p>`
   const toTable = (someRows: readonly ReachRow[]) =>
     someRows.length > 0 ? tableHtml(['Ports', PEER_HEADINGS[direction], 'Reason'], someRows.map(rowOf)) : ''
   const certainTable = toTable(rows.filter(({ allowed }) => allowed !== 'depends'))
@@ -58,7 +74,7 @@ function rowsHtml(direction: keyof typeof PEER_HEADINGS, rows: readonly ReachRow
   return `${certainTable}<details class="about"><summary>Uncertain ${direction} connections</summary>${uncertainTable}</details>`
 }
 
-const rowOf = ({ ports, with: others, because }: ReachRow) => ({
+const rowOf = ({ ports, with: others, because }: Omit<ReachRow, 'allowed'>) => ({
   cells: [escapeXml(ports), escapeXml(others), because.map(sentencePartHtml).join('')],
 })
 

@@ -39,6 +39,61 @@ export interface Reach extends AnswerProvenance {
   dependsOn: string[]
   /** The number of workloads that are omitted, because there are too many. */
   leftOut: number
+  /**
+   * The installation that the fields above describe: "overlays/dev". Only set if another installation has other
+   * connections in the scope, or has too many to compare.
+   */
+  installation?: string
+  /** The connections in the scope that only other installations allow. The certain ones come first. */
+  allowedElsewhere?: ConnectionElsewhere[]
+  /** The workloads in the scope that only other installations have. */
+  workloadsElsewhere?: WorkloadElsewhere[]
+}
+
+/** Ports that other installations allow from each end in `from` to each end in `to`, and that the shown one does not. */
+export interface ConnectionElsewhere {
+  /** The names of these installations: "overlays/prod". The ends have the titles that they have in the first one. */
+  installations: string[]
+  from: EndElsewhere[]
+  to: EndElsewhere[]
+  /** Can only be empty if `dependsOn` is set. The ports are then unknown. */
+  ports: PortRange[]
+  /** Set if the connection is uncertain there, with the unknowns of `ReachSide.dependsOn`. Empty for hostNetwork. */
+  dependsOn?: string[]
+  /** The rules that allow the ports there. Empty if no rule is needed. */
+  rules: RuleElsewhere[]
+}
+
+export interface EndElsewhere {
+  type: ReachEnd['type'] | 'addresses'
+  title: string
+  /** An index into `Reach.ends`, if the shown installation lists the same end, even under another name. */
+  end?: number
+  /** For addresses, as in `ReachAddresses`. */
+  ranges?: string[]
+}
+
+export interface RuleElsewhere extends Omit<ReachRule, 'policy'> {
+  /** The policy's display name: "shop/open". */
+  policyTitle: string
+}
+
+/** A workload that the shown installation lacks. `Reach.allowedElsewhere` has the connections that rules allow for it. */
+export interface WorkloadElsewhere extends Pick<ReachWorkload, 'title' | 'hostNetwork' | 'uri' | 'document' | 'range'> {
+  installations: string[]
+  /** The directions in which no policy restricts it. It then has every connection that the other end allows any pod. */
+  unrestricted: ('egress' | 'ingress')[]
+}
+
+/** Other installations have both ends of a connection, but deny it. */
+export interface DenialElsewhere {
+  installations: string[]
+  /** The denied ports. Absent if the connection is denied on all of its ports. */
+  ports?: PortRange[]
+  /** Set if it is only denied for some of the addresses: "10.0.0.0/8". */
+  addresses?: string
+  /** Set if the verdict in these installations is 'depends'. */
+  isUncertain?: true
 }
 
 export type ReachEnd = ReachWorkload | OtherPods
@@ -116,6 +171,8 @@ export interface ReachVerdict {
   certain?: PortRange[]
   egress: ReachSide
   ingress: ReachSide
+  /** Set if other installations deny the connection, or some of its ports. */
+  deniedElsewhere?: DenialElsewhere[]
 }
 
 export interface ReachPorts extends PortRange {

@@ -43,3 +43,23 @@ test('a wide list of holders has the bindings below their subject, and a line fo
     /^In every cluster:\n {2}Group system:masters /m,
   )
 })
+
+test('a list for the passed files says so once', () => {
+  const outputs = ['get', 'delete'].map(verb => {
+    const request = { user: '', verb, resource: 'secrets', namespace: '*' }
+    return formatHoldersText({ ...whoMay(files, request), isForPassedFiles: true }, request, view)
+  })
+  const ofUser = (user: string) =>
+    formatPermissionsText({ ...permissions(files, { user }), isForPassedFiles: true }, view)
+  assert.deepEqual(
+    [...outputs, ofUser(`system:serviceaccount:shop:${NAME}`), ofUser('eve')].map(output =>
+      output.match(/^.*passed files.*$/gm),
+    ),
+    [
+      ['This list only covers the passed files.'],
+      ['no one, according to the passed files'],
+      ['This list only covers the passed files.'],
+      ['no permissions in the passed files'],
+    ],
+  )
+})

@@ -154,6 +154,15 @@ test('pages without rows say so', () => {
   assert.match(holdersHtml(whoMay([], 'get pods')), /No one, according to these files/)
 })
 
+test('pages for the passed files say so', () => {
+  const isForPassedFiles = true
+  assert.match(holdersHtml({ ...whoMay([], 'get pods'), isForPassedFiles }), /No one, according to the passed files/)
+  assert.match(
+    holdersHtml({ ...whoMay([ROLES], 'get pods web-0 -n shop'), isForPassedFiles }),
+    /only covers the passed files/,
+  )
+})
+
 test('pages say which namespace they assume', () => {
   const condition = /<li>Assumes: namespace shop<\/li>/
   const open = { uri: ROLES.uri, text: ROLES.text.replaceAll(', namespace: shop', '') }

@@ -110,3 +110,34 @@ test('what a page names leads to its place', () => {
     ],
   )
 })
+
+test('both views link to the rules of other installations, and name their own', () => {
+  const because = [{ text: 'rule <1>', place: { uri: 'file:///prod.yaml', range } }]
+  const elsewhere = [
+    { title: 'Only in <prod>', rows: [{ sign: '✓', ports: 'TCP 81', text: 'a → <b>', names: ['a'], because }] },
+  ]
+  const lists = [{ workloads: [], reaches: [], isReachedBy: [] }]
+  const picture = renderReachPage({ ...RESULT, lists, installation: '<dev>', elsewhere }, FOCUS, 'n')
+  const row = {
+    type: 'allowed' as const,
+    sign: '✓',
+    text: 'from a',
+    ports: '',
+    heading: 'b',
+    names: [],
+    pairs: [],
+    morePairs: 0,
+  }
+  const sections = [{ title: 'Incoming', rows: [{ ...row, deniedElsewhere: 'denied in <prod>' }] }]
+  const overview = renderReachPage(
+    { title: '', sections, elsewhere, denied: '', notes: [], targetNotes: [] },
+    FOCUS,
+    'n',
+  )
+  for (const html of [picture, overview]) {
+    assert.match(html, /<h2>Only in \S+prod[^>]*<\/h2>.*<a href="command:whichrule\.reveal[^"]*prod\.yaml[^"]*">rule /s)
+    assert.doesNotMatch(html, /<(?:prod|dev|1)>/)
+  }
+  assert.match(picture, /No incoming connections in \S+dev/)
+  assert.match(overview, /from a .*\(denied in \S+prod/)
+})

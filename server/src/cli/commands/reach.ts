@@ -95,7 +95,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   )
   failAtExceededLimits([mergedGroup], terminal)
   if (workload !== undefined) rejectAmbiguous(listing, workload)
-  if (listing.inScope === 0) {
+  if (listing.inScope === 0 && listing.installation === undefined) {
     reportGaps([mergedGroup], terminal)
     const source = describeSearchedInput(groups, 'Pod')
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload, source)

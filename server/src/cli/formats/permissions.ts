@@ -7,6 +7,7 @@ import {
   formatHolderLimit,
   formatHolderName,
   formatNamespace,
+  formatPassedFilesLines,
   formatSource,
   formatTargetLines,
 } from '../../api/answer-notes.ts'
@@ -41,7 +42,7 @@ export function formatPermissionsText(
     rows.length === 0
       ? [`no ${qualifier}permissions in ${toPrintableLine(formatSource(notes))}`]
       : formatGrantTable(rows, paint)
-  return lines([...wrapLine(who).map(paint.bold), ...bodyLines, ...noteLines(notes, paint)])
+  return lines([...wrapLine(who).map(paint.bold), ...bodyLines, ...noteLines(notes, rows.length > 0, paint)])
 }
 
 /** Who can send a request: each subject once, with a line for each of its bindings. */
@@ -72,7 +73,7 @@ export function formatHoldersText(
     ...(holders.length === 0 ? [`no one, according to ${toPrintableLine(formatSource(notes))}`] : tableOf(holders)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
     ...(forSomeNames ? [paint.bold('Only some named objects'), ...tableOf(forSomeNames)] : []),
-    ...noteLines(notes, paint),
+    ...noteLines(notes, holders.length > 0, paint),
   ])
 }
 
@@ -101,11 +102,17 @@ export function formatAdminPathsText(listing: Holders, view: View): string {
   return lines([
     paint.bold(`${ADMIN_REQUEST.verb} ${ADMIN_REQUEST.resource}`),
     ...(sections.length > 0 ? sections : [`no one, according to ${toPrintableLine(formatSource(listing))}`]),
-    ...noteLines(listing, paint),
+    ...noteLines(listing, sections.length > 0, paint),
   ])
 }
 
-const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
+/** A list without rows already names its source. */
+const noteLines = (
+  { dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>,
+  hasRows: boolean,
+  paint: Paint,
+): string[] => [
+  ...(hasRows ? formatPassedFilesLines(about) : []),
   ...formatDependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${wrapLine(line).join('\n')}`),
   ...formatDefaultGrants(byDefault),
   ...formatTargetLines(about).flatMap(line => wrapLine(line).map(paint.dim)),

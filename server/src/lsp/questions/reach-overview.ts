@@ -2,10 +2,11 @@ import type { Reach, ReachAddresses, ReachWorkload } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatQuantity, listFirstNames } from '../../base/wording.ts'
 import { parseIp } from '../../kubernetes/ip.ts'
+import { listElsewhere } from '../../output/connections/elsewhere.ts'
 import { type PeerConnection, type PeerMember, sortPeers } from '../../output/connections/overview/connections.ts'
 import { listPeerTitles } from '../../output/connections/overview/names.ts'
 import { buildOverview, OVERVIEW_SIGNS, type OverviewRow } from '../../output/connections/overview/overview.ts'
-import { formatReachTitle, reachListNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
+import { formatReachTitle, reachOverviewNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { verdictReasonParts } from '../../output/connections/words.ts'
 import { parseConnectionEnd } from '../../request/line/connection.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
@@ -15,14 +16,16 @@ export function toReachOverview(reach: Reach): ReachOverview {
   const { sections: certainSections, uncertain, denied: deniedSummary } = buildOverview(reach)
   const sections = uncertain ? [...certainSections, { ...uncertain, isFolded: true as const }] : certainSections
   const omittedRowCount = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
+  const elsewhere = listElsewhere(reach, DISPLAY_LIMITS.entries)
   return {
     title: formatReachTitle(reach),
     sections: sections.map(({ rows, ...section }) => ({
       ...section,
       rows: rows.slice(0, DISPLAY_LIMITS.entries).map(row => toRow(reach, row)),
     })),
+    ...(elsewhere.sections.length > 0 && { elsewhere: elsewhere.sections }),
     denied: omittedRowCount > 0 ? describeMissingRows(omittedRowCount) : deniedSummary,
-    ...splitPageNotes(reach, reachListNotes(reach)),
+    ...splitPageNotes(reach, [...elsewhere.notes, ...reachOverviewNotes(reach)]),
   }
 }
 

@@ -1,8 +1,10 @@
+import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { Reach } from '../../api/reach.ts'
 import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { listConnections } from '../../features/query/reach.ts'
+import { listElsewhere } from '../../output/connections/elsewhere.ts'
 import type { EndpointGroup, WorkloadConnections } from '../../output/connections/lists.ts'
 import { formatPeerNames } from '../../output/connections/names.ts'
 import { formatReachTitle, reachNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
@@ -49,11 +51,14 @@ function fitsInPicture(reach: Reach): boolean {
 
 function toPicture(reach: Reach, params: unknown, session: Session): ReachPicture {
   const short = shortenLists(reach)
-  const notes = [...short.notes, ...reachNotes(reach, { edges: 0, workloads: reach.leftOut })]
+  const elsewhere = listElsewhere(reach, DISPLAY_LIMITS.entries)
+  const notes = [...short.notes, ...elsewhere.notes, ...reachNotes(reach, { edges: 0, workloads: reach.leftOut })]
   return {
     title: formatReachTitle(reach),
+    ...(reach.installation !== undefined && { installation: titleOfTarget(reach.installation) }),
     svg: renderPicture(reach, params, notes, session),
     lists: short.lists.map(list => toList(reach, list)),
+    ...(elsewhere.sections.length > 0 && { elsewhere: elsewhere.sections }),
     ...splitPageNotes(reach, notes),
   }
 }

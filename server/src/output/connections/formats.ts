@@ -3,16 +3,23 @@ import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { createColumn } from '../columns.ts'
+import {
+  type Elsewhere,
+  type ElsewherePart,
+  type ElsewhereRow,
+  listElsewhere,
+  listElsewhereSentences,
+} from './elsewhere.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 import { formatReachMarkdown } from './markdown.ts'
 import { formatPeerNames } from './names.ts'
 import { buildOverview } from './overview/overview.ts'
-import { formatOverview } from './overview/text.ts'
-import { reachListNotes } from './picture/notes.ts'
+import { formatOverview, toParagraph } from './overview/text.ts'
+import { reachListNotes, reachOverviewNotes } from './picture/notes.ts'
 import { buildReachPicture, type PictureNode } from './picture/picture.ts'
 import { mergeDeniedRows } from './short-lists.ts'
 import { renderReachSvg } from './svg/svg.ts'
-import { formatAllowedPorts, formatVerdictReason, oneLine } from './words.ts'
+import { formatAllowedPorts, formatInInstallation, formatVerdictReason, oneLine } from './words.ts'
 
 /** Makes a line less prominent in a terminal. */
 type Dim = (line: string) => string
@@ -42,16 +49,35 @@ export const formatReach = (
 
 /** For a terminal: an overview of several workloads, or the connections of a single one with their rules. */
 function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
-  const parts = reach.inScope > 1 ? formatOverview(buildOverview(reach)) : formatWorkload(reach, nameObject)
+  const isOverview = reach.inScope > 1
+  const elsewhere = formatElsewhere(listElsewhere(reach), nameObject)
+  const parts = isOverview
+    ? formatOverview(buildOverview(reach), elsewhere)
+    : [...formatWorkload(reach, nameObject), ...elsewhere]
   const targetLines = formatTargetLines(reach)
-  const otherNotes = reachListNotes(reach).filter(note => !targetLines.includes(note))
+  const otherNotes = (isOverview ? reachOverviewNotes : reachListNotes)(reach).filter(
+    note => !targetLines.includes(note),
+  )
   const notes = [...otherNotes.map(toPrintableLine), ...targetLines.map(line => dim(toPrintableLine(line)))]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 
 function formatWorkload(reach: Reach, nameObject?: NameObject): string[] {
   const { groups, listsFor } = createConnectionLists(reach)
-  return groups.map(group => formatConnectionLists(listsFor(group), nameObject))
+  return groups.map(group => formatConnectionLists(listsFor(group), formatInInstallation(reach), nameObject))
+}
+
+/** A paragraph for each group of other installations. Each rule has its place, because `--workload` shows no more of it. */
+function formatElsewhere({ sections, notes }: Elsewhere, nameObject?: NameObject): string[] {
+  const formatPart = ({ text, place }: ElsewherePart) =>
+    place ? `${text} at ${nameObject?.(place.uri) ?? formatFileLine(place.uri, place.range)}` : text
+  const paragraphs = sections.map(({ title, rows }) => {
+    const padPorts = createColumn(rows.map(({ ports }) => ports))
+    const formatRow = ({ sign, ports, text, because }: ElsewhereRow) =>
+      `    ${sign} ${ports === '' ? '' : `${padPorts(ports)}  `}${text}  (${because.map(formatPart).join('')})`
+    return [title, ...rows.map(formatRow)]
+  })
+  return [...paragraphs, ...notes.map(note => [note])].map(toParagraph)
 }
 
 /**
@@ -59,12 +85,16 @@ function formatWorkload(reach: Reach, nameObject?: NameObject): string[] {
  */
 function formatConnectionLists(
   { members, reaches, isReachedBy }: WorkloadConnections,
+  inInstallation: string,
   nameObject?: NameObject,
 ): string {
   const padPorts = createColumn([...reaches, ...isReachedBy].map(({ ports }) => ports))
   const row = ({ allowed, ports, names, reason }: EndpointGroup) =>
     `    ${SIGN[allowed]} ${padPorts(ports)}  ${formatPeerNames(names, PEERS_LIMIT)}  (${reason})`
-  const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
+  const section = (title: string, lists: readonly EndpointGroup[]) => [
+    `  ${title}${inInstallation === '' ? '' : `,${inInstallation}`}`,
+    ...mergeDeniedRows(lists).map(row),
+  ]
   const head = members.map(({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? formatFileLine(uri, range)}`)
   return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), '']
     .map(toPrintableLine)
@@ -80,7 +110,7 @@ function formatMermaid(reach: Reach): string {
   const { title, nodes, edges, notes } = buildReachPicture(reach)
   return [
     `%% ${oneLine(title)}`,
-    ...notes.map(note => `%% ${oneLine(note)}`),
+    ...[...listElsewhereSentences(reach), ...notes].map(note => `%% ${oneLine(note)}`),
     'flowchart LR',
     ...nodes.map((node, i) => `  n${i}${nodeText(node)}`),
     ...edges.map(({ from, to, verdict }) => {

@@ -1,6 +1,7 @@
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { escapeMarkdown } from '../../base/markdown.ts'
+import { type ElsewhereSection, listElsewhere } from './elsewhere.ts'
 import type { EndpointGroup, WorkloadConnections } from './lists.ts'
 import { formatPeerNames } from './names.ts'
 import { buildDiagramNodes, type DiagramNode, verdictBetweenNodes, verdictWithinNode } from './picture/actors.ts'
@@ -19,9 +20,15 @@ export function formatReachMarkdown(reach: Reach): string {
   const isTable = reach.inScope > 1 && headings.length <= DISPLAY_LIMITS.columns
   const { lists, notes: truncationNotes } = isTable ? NO_LISTS : shortenLists(reach)
   const generalNotes = reachListNotes(reach)
-  const notes = [...truncationNotes, ...generalNotes].map(note => `- ${escapeLine(note)}`)
+  const elsewhere = listElsewhere(reach)
+  const notes = [...truncationNotes, ...elsewhere.notes, ...generalNotes].map(note => `- ${escapeLine(note)}`)
   const body = isTable ? [matrixTable(reach, headings)] : lists.map(listTables)
-  const parts = [`## ${escapeLine(formatReachTitle(reach))}`, ...body, ...(notes.length > 0 ? [notes.join('\n')] : [])]
+  const parts = [
+    `## ${escapeLine(formatReachTitle(reach))}`,
+    ...body,
+    ...elsewhere.sections.map(elsewhereTable),
+    ...(notes.length > 0 ? [notes.join('\n')] : []),
+  ]
   return `${parts.join('\n\n')}\n`
 }
 
@@ -54,6 +61,14 @@ const listTable = (title: string, lists: readonly EndpointGroup[]): string =>
     [title, 'Ports', 'Reason'],
     lists.map(({ names, ports, reason }) => [formatPeerNames(names), ports, reason].map(escapeMarkdown)),
   )
+
+function elsewhereTable({ title, rows }: ElsewhereSection): string {
+  const cells = rows.map(({ text, ports, because }) => [text, ports, because.map(part => part.text).join('')])
+  return `### ${escapeLine(title)}\n\n${table(
+    ['Connection', 'Ports', 'Reason'],
+    cells.map(row => row.map(escapeMarkdown)),
+  )}`
+}
 
 function table(head: readonly string[], rows: readonly string[][]): string {
   const line = (cells: readonly string[]) => `| ${cells.map(oneLine).join(' | ')} |`

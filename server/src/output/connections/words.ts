@@ -1,7 +1,8 @@
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
-import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
+import { formatTargetNames, titleOfTarget } from '../../api/answer-notes.ts'
+import type { Reach, ReachRule, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { cutList, NAMES_LIMIT } from '../../base/wording.ts'
+import { cutList, NAMES_LIMIT, PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends", "at least TCP 443". */
 export function formatAllowedPorts({
@@ -22,9 +23,12 @@ export function formatAllowedPorts({
 }
 
 /** "ingress rule 1 of db/from-shop" */
+export const formatRuleOfPolicy = ({ direction, index }: Omit<ReachRule, 'policy'>, policyTitle: string): string =>
+  `${direction} rule ${index + 1} of ${policyTitle}`
+
 function formatReachRuleTitle({ rules, policies }: Reach, number: number): string {
   const rule = rules[number]
-  return rule ? `${rule.direction} rule ${rule.index + 1} of ${policies[rule.policy]?.title ?? ''}` : ''
+  return rule ? formatRuleOfPolicy(rule, policies[rule.policy]?.title ?? '') : ''
 }
 
 /** Numbers of the rules that allow any of the ports; the source's rules come first. */
@@ -51,13 +55,41 @@ export const formatVerdictReason = (reach: Reach, verdict: ReachVerdict): string
     .join('')
 
 /**
- * Explains a verdict as text parts that can link to rules and policies. If the policies of `preferredSide` deny the
- * connection, the other side is omitted.
+ * Explains a verdict as text parts that can link to rules and policies, and names the installations that deny it. If the
+ * policies of `preferredSide` deny the connection, the other side is omitted.
  */
 export function verdictReasonParts(
   reach: Reach,
   verdict: ReachVerdict,
   preferredSide?: 'egress' | 'ingress',
+): ReasonPart[] {
+  const parts = shownReasonParts(reach, verdict, preferredSide)
+  return verdict.deniedElsewhere ? [...parts, { text: `; ${formatDenialsElsewhere(verdict)}` }] : parts
+}
+
+/** "denied in overlays/prod", "TCP 9090 may be denied in overlays/prod for 10.0.0.0/8". Empty if no installation denies it. */
+export const formatDenialsElsewhere = memoizeByObject(({ deniedElsewhere = [] }: ReachVerdict): string => {
+  const phrases = deniedElsewhere.map(({ installations, ports, addresses, isUncertain }) =>
+    [
+      ports && formatPortRanges(ports),
+      isUncertain && 'may be',
+      `denied in ${formatTargetNames(installations)}`,
+      addresses && `for ${addresses}`,
+    ]
+      .filter(Boolean)
+      .join(' '),
+  )
+  return shortenList(phrases, { ...PHRASES_LIMIT, noun: 'difference' }).join('; ')
+})
+
+/** " in overlays/dev", for a statement that does not hold in other installations. */
+export const formatInInstallation = ({ installation }: Pick<Reach, 'installation'>): string =>
+  installation === undefined ? '' : ` in ${titleOfTarget(installation)}`
+
+function shownReasonParts(
+  reach: Reach,
+  verdict: ReachVerdict,
+  preferredSide: 'egress' | 'ingress' | undefined,
 ): ReasonPart[] {
   const { allowed, ports, egress, ingress } = verdict
   const unknownInputs = allowed === 'depends' ? listVerdictDependencies(verdict) : []
@@ -135,9 +167,9 @@ const namesOf = ({ policies }: Reach, numbers: readonly number[]): ReasonPart[] 
   fewParts(numbers.map(policy => ({ text: policies[policy]?.title ?? '', policy })))
 
 /** "a, b and 5 more" */
-function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {
+export function fewParts<Part>(parts: readonly Part[]): (Part | { text: string })[] {
   const { shown, more } = cutList(parts, NAMES_LIMIT)
-  const listed = shown.flatMap((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
+  const listed = shown.flatMap<Part | { text: string }>((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
   return more === undefined ? listed : [...listed, { text: ` and ${more}` }]
 }
 

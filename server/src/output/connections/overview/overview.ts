@@ -1,9 +1,10 @@
 /** Summarizes the allowed connections of many workloads in a short list, for the terminal and the editor. */
+import { formatTargetNames, PASSED_FILES } from '../../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { formatQuantity } from '../../../base/wording.ts'
-import { formatAllowedPorts, listVerdictDependencies } from '../words.ts'
+import { formatAllowedPorts, formatDenialsElsewhere, formatInInstallation, listVerdictDependencies } from '../words.ts'
 import { findOneSided, findOpenDestinations, isLeftToPlugin, type OpenDestination } from './attention.ts'
 import {
   buildPeerGraph,
@@ -33,6 +34,8 @@ export interface OverviewRow {
   ports: string
   /** The destination, the source, or why the row deserves a look. Rows with the same heading are next to each other. */
   heading: string
+  /** "denied in overlays/prod" */
+  deniedElsewhere?: string
   /** The connections that the row summarizes; never empty. */
   connections: PeerConnection[]
 }
@@ -72,7 +75,7 @@ export function buildOverview(reach: Reach): Overview {
   return {
     sections: sections.filter(({ rows }) => rows.length > 0),
     uncertain: summarizeUncertain(graph, oneSidedConnections.filter(hasGuessedLabels), namePeers),
-    denied: describeDenied(reach, graph),
+    denied: `${describeDenied(reach, graph)}${formatInInstallation(reach)}${reach.isForPassedFiles ? `, according to ${PASSED_FILES}` : ''}.`,
   }
 }
 
@@ -98,9 +101,21 @@ function summarizeUncertain(
 }
 
 function describeDenied({ leftOut, scope }: Reach, { connections }: PeerGraph): string {
-  if (!connections.some(({ verdict }) => verdict.allowed === 'none')) return 'No connection is denied on all ports.'
-  if (leftOut > 0) return 'All other connections of the listed workloads are denied.'
-  return scope === '' ? 'Everything else is denied.' : `All other connections of ${scope} are denied.`
+  if (!connections.some(({ verdict }) => verdict.allowed === 'none')) return 'No connection is denied on all ports'
+  if (leftOut > 0) return 'All other connections of the listed workloads are denied'
+  return scope === '' ? 'Everything else is denied' : `All other connections of ${scope} are denied`
+}
+
+/** Marks a row that stands for these connections, if other installations deny any of them. */
+function markDenials(connections: readonly PeerConnection[]): Pick<OverviewRow, 'deniedElsewhere'> {
+  const verdicts = [...new Set(connections.map(({ verdict }) => verdict))]
+  const [mark, ...otherMarks] = new Set(verdicts.map(formatDenialsElsewhere))
+  if (otherMarks.length === 0) return mark ? { deniedElsewhere: mark } : {}
+  const denials = verdicts.flatMap(({ deniedElsewhere = [] }) => deniedElsewhere)
+  const names = formatTargetNames([...new Set(denials.flatMap(({ installations }) => installations))])
+  return {
+    deniedElsewhere: `${denials.every(({ isUncertain }) => isUncertain) ? 'may be ' : ''}partly denied in ${names}`,
+  }
 }
 
 const formatCertainPorts = memoizeByObject((verdict: ReachVerdict) =>
@@ -131,16 +146,23 @@ function listIncomingRows(
   namePeers: NamePeers,
 ): OverviewRow[] {
   const listedDestinations = new Set(incoming.map(({ to }) => to))
-  const audiences = new Map(openDestinations.map(({ example, audience }) => [example, audience]))
-  const openConnections = [...audiences.keys()].filter(({ to }) => listedDestinations.has(to))
+  const openByExample = new Map(openDestinations.map(open => [open.example, open]))
+  const openConnections = [...openByExample.keys()].filter(({ to }) => listedDestinations.has(to))
   const sorted = [...openConnections, ...incoming].sort((a, b) => a.to.id - b.to.id)
-  const labelOf = (connection: PeerConnection) => `${audiences.get(connection)} ${rowLabelOf(connection)}`
+  const labelOf = (connection: PeerConnection) => {
+    const open = openByExample.get(connection)
+    return `${open?.audience} ${rowLabelOf(connection, open && markDenials(open.implied).deniedElsewhere)}`
+  }
   return mergeEqualEnds(sorted, 'to', labelOf).flatMap(group => {
     const destinations = listDestinations(group)
     const heading = namePeers(destinations)
     return Array.from(groupBy(group, labelOf).values(), connections => {
-      const audience = connections[0] && audiences.get(connections[0])
-      if (audience) return toAllowedRow(heading, `from ${audience} without an egress policy`, connections)
+      const open = connections[0] && openByExample.get(connections[0])
+      if (open)
+        return {
+          ...toAllowedRow(heading, `from ${open.audience} without an egress policy`, connections),
+          ...markDenials(open.implied),
+        }
       const sources = connections.every(isToItself) ? 'its own pods' : namePeers(listSources(connections), destinations)
       return toAllowedRow(heading, `from ${sources}`, connections)
     })
@@ -159,11 +181,11 @@ function listOutgoingRows(outgoing: readonly PeerConnection[], namePeers: NamePe
 }
 
 /** Workloads, unknown pods and addresses get separate rows, so that a truncated list of names cannot hide a type. */
-const rowLabelOf = (connection: PeerConnection): string =>
-  `${connection.from.type} ${connection.to.type} ${portsOf(connection)}`
+const rowLabelOf = (connection: PeerConnection, mark = formatDenialsElsewhere(connection.verdict)): string =>
+  `${connection.from.type} ${connection.to.type} ${portsOf(connection)} ${mark}`
 
 function toAllowedRow(heading: string, text: string, connections: PeerConnection[]): OverviewRow {
-  return { type: 'allowed', heading, text, ports: portsOf(connections[0]), connections }
+  return { type: 'allowed', heading, text, ports: portsOf(connections[0]), ...markDenials(connections), connections }
 }
 
 /** Builds the rows for connections that one end's policy allows, but the other end's policy denies. */
@@ -199,6 +221,7 @@ function listUndecidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[
       text: describeEnds(connections, namePeers),
       ports: portsOf(connections[0]),
       heading,
+      ...markDenials(connections),
       connections,
     })),
   )
@@ -220,7 +243,10 @@ const usesHostNetwork = ({ members }: Peer): boolean =>
 
 /** Builds the rows for widely reachable destinations. Destinations with the same sources and ports share a row. */
 function listOpenRows(destinations: readonly OpenDestination[], namePeers: NamePeers): OverviewRow[] {
-  const groups = groupBy(destinations, ({ audience, example }) => `${audience} ${portsOf(example)}`)
+  const groups = groupBy(
+    destinations,
+    ({ audience, example, implied }) => `${audience} ${portsOf(example)} ${markDenials(implied).deniedElsewhere}`,
+  )
   return Array.from(groups.values(), similarDestinations => {
     const connections = similarDestinations.map(({ example }) => example)
     return {
@@ -228,6 +254,7 @@ function listOpenRows(destinations: readonly OpenDestination[], namePeers: NameP
       text: `${similarDestinations[0]?.audience} → ${namePeers(listDestinations(connections))}`,
       ports: portsOf(connections[0]),
       heading: 'Open to any source that has no egress policy.',
+      ...markDenials(similarDestinations[0]?.implied ?? []),
       connections,
     }
   })

@@ -5,19 +5,21 @@ import { OVERVIEW_SIGNS, type Overview, type OverviewRow } from './overview.ts'
 /** The maximum width of the ports column. A longer list overflows in its own row, and does not widen the column. */
 const PORTS_WIDTH = 22
 
-/** A paragraph for each section, one line for the uncertain connections, and one for what is denied. */
-export const formatOverview = ({ sections, uncertain, denied }: Overview): string[] =>
-  [
-    ...sections.map(({ title, rows }) => [title, ...formatRows(rows)]),
-    ...(uncertain ? [[`${OVERVIEW_SIGNS.depends} ${uncertain.title}.`]] : []),
-    [`${denied} For all names and the rules, use --workload NAME.`],
-  ].map(lines => `${lines.map(toPrintableLine).join('\n')}\n`)
+/** A paragraph for each section, one line for the uncertain connections, the paragraphs of `elsewhere`, and what is denied. */
+export const formatOverview = ({ sections, uncertain, denied }: Overview, elsewhere: readonly string[]): string[] => [
+  ...sections.map(({ title, rows }) => toParagraph([title, ...formatRows(rows)])),
+  ...(uncertain ? [toParagraph([`${OVERVIEW_SIGNS.depends} ${uncertain.title}.`])] : []),
+  ...elsewhere,
+  toParagraph([`${denied} For all names and the rules, use --workload NAME.`]),
+]
+
+export const toParagraph = (lines: readonly string[]): string => `${lines.map(toPrintableLine).join('\n')}\n`
 
 /** Formats rows, with each heading printed once. */
 function formatRows(rows: readonly OverviewRow[]): string[] {
   const padPorts = createColumn(rows.map(({ ports }) => ports).filter(({ length }) => length <= PORTS_WIDTH))
-  return rows.flatMap(({ type, ports, text, heading }, i) => {
-    const line = `${OVERVIEW_SIGNS[type]} ${ports === '' ? '' : `${padPorts(ports)}  `}${text}`
+  return rows.flatMap(({ type, ports, text, heading, deniedElsewhere }, i) => {
+    const line = `${OVERVIEW_SIGNS[type]} ${ports === '' ? '' : `${padPorts(ports)}  `}${text}${deniedElsewhere ? `  (${deniedElsewhere})` : ''}`
     return heading === rows[i - 1]?.heading ? `    ${line}` : [`  ${heading}`, `    ${line}`]
   })
 }

@@ -1,6 +1,6 @@
-import { formatDependsOnLines, formatTargetLines } from '../../../api/answer-notes.ts'
+import { formatDependsOnLines, formatPassedFilesLines, formatTargetLines } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
-import { listVerdictDependencies } from '../words.ts'
+import { formatInInstallation, listVerdictDependencies } from '../words.ts'
 
 /** The numbers of edges and workloads that were omitted because of limits. */
 export interface Missing {
@@ -8,8 +8,8 @@ export interface Missing {
   workloads: number
 }
 
-export const formatReachTitle = ({ scope }: Pick<Reach, 'scope'>): string =>
-  scope === '' ? 'Allowed connections' : `Allowed connections: ${scope}`
+export const formatReachTitle = (reach: Pick<Reach, 'scope' | 'installation'>): string =>
+  `Allowed connections${formatInInstallation(reach)}${reach.scope === '' ? '' : `: ${reach.scope}`}`
 
 /** Sentences below a table or a picture. */
 export function reachNotes(reach: Reach, omittedCounts: Missing): string[] {
@@ -21,6 +21,7 @@ export function reachNotes(reach: Reach, omittedCounts: Missing): string[] {
       ? [`${count(omittedCounts.edges, 'connection')} not shown, because there are too many.`]
       : []),
     ...(reach.leftOut > 0 ? suggestNarrowerScope(reach) : []),
+    ...formatPassedFilesLines(reach),
     ...listAssumptionNotes(reach),
     ...formatTargetLines(reach),
   ]
@@ -52,6 +53,9 @@ export const reachListNotes = (reach: Reach): string[] => [
   ...(reach.verdicts.some(({ egress, ingress }) => [egress, ingress].some(isUnnamed)) ? [UNNAMED_DENIALS] : []),
   ...reachNotes(reach, { edges: 0, workloads: reach.leftOut }),
 ]
+
+/** The conclusion of an overview already says that it is for the passed files. */
+export const reachOverviewNotes = ({ isForPassedFiles, ...reach }: Reach): string[] => reachListNotes(reach)
 
 const isUnnamed = ({ allowed, policies }: ReachSide): boolean => allowed === 'none' && policies.length === 0
 

@@ -1,6 +1,6 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { formatAllowedPorts, listVerdictDependencies } from '../words.ts'
+import { formatAllowedPorts, formatInInstallation, listVerdictDependencies } from '../words.ts'
 import {
   buildDiagramNodes,
   type DiagramNode,
@@ -126,8 +126,8 @@ export function listWorkloadMarks(reach: Reach, node: DiagramNode): string[] {
     ...(isIngressIsolated && !isEgressIsolated ? ['not isolated for egress'] : []),
     ...(isEgressIsolated && !isIngressIsolated ? ['not isolated for ingress'] : []),
     ...denyingPolicyTitles.map(title => `restricted by ${title}`),
-    ...(incomingVerdicts.every(isNone) ? [`${negation} ingress allowed`] : []),
-    ...(outgoingVerdicts.every(isNone) ? [`${negation} egress allowed`] : []),
+    ...(incomingVerdicts.every(isNone) ? [`${negation} ingress allowed${formatInInstallation(reach)}`] : []),
+    ...(outgoingVerdicts.every(isNone) ? [`${negation} egress allowed${formatInInstallation(reach)}`] : []),
     ...(allowsOwnPods ? [`among its own pods: ${formatAllowedPorts(ownPodsVerdict)}`] : []),
   ]
 }

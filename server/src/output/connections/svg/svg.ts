@@ -1,9 +1,10 @@
 import type { Reach } from '../../../api/reach.ts'
 import { escapeXml } from '../../../base/escape-xml.ts'
+import { listElsewhereSentences } from '../elsewhere.ts'
 import type { NodeContent } from '../picture/actors.ts'
 import { type Band, type BandPeer, buildBands } from '../picture/bands.ts'
 import { formatReachTitle } from '../picture/notes.ts'
-import { formatAllowedPorts, formatVerdictReason, numbersOfAllowingRules } from '../words.ts'
+import { formatAllowedPorts, formatDenialsElsewhere, formatVerdictReason, numbersOfAllowingRules } from '../words.ts'
 import { drawArrow, drawPeer, drawTextLine, drawWorkload, roundToTenth } from './draw.ts'
 import { layOutBands, type RowText } from './layout.ts'
 import { LINE, type Size, shortenLabel, wrapText } from './measure.ts'
@@ -35,7 +36,8 @@ export function renderReachSvg(reach: Reach, options: SvgOptions = {}): string {
   // `pageNotes` is set if the SVG is embedded in a page, which shows the title and these notes itself.
   const title = options.pageNotes ? [] : wrapText(picture.title, MIN_WIDTH - 2 * LINE)
   const top = MARGIN + title.length * LINE
-  const notes = picture.notes.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
+  const sentences = [...(options.pageNotes ? [] : listElsewhereSentences(reach)), ...picture.notes]
+  const notes = sentences.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
   const content = [
     xmlElement('title', { id: TITLE }, escapeXml(picture.title)),
     xmlElement('desc', { id: DESCRIPTION }, escapeXml(describeBands(bands))),
@@ -81,7 +83,8 @@ function addBandLabels(reach: Reach, band: Band): WordedBand {
   const toRow = ({ peer, verdict }: BandPeer, from: NodeContent, to: NodeContent): Row => {
     const ports = formatAllowedPorts(verdict)
     const sentence = `${from.title} to ${to.title}: ${ports}, ${formatVerdictReason(reach, verdict)}`
-    return { peer, verdict, sentence, name: wrap(peer.title), ports: shortenLabel(ports).split(', ') }
+    const denials = verdict.deniedElsewhere ? wrap(`(${formatDenialsElsewhere(verdict)})`) : []
+    return { peer, verdict, sentence, name: wrap(peer.title), ports: [...shortenLabel(ports).split(', '), ...denials] }
   }
   const nameLines = wrap(band.workload.title)
   return {
