@@ -1,6 +1,6 @@
 /** Words the connections and workloads that only other installations have, for all formats and the editor. */
 
-import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
+import { formatPortRanges, invertPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { formatTargetNames } from '../../api/answer-notes.ts'
 import type { ConnectionElsewhere, EndElsewhere, Reach, WorkloadElsewhere } from '../../api/reach.ts'
 import type { Range } from '../../api/text.ts'
@@ -37,7 +37,7 @@ export interface ElsewherePart {
   place?: { uri: string; range: Range }
 }
 
-/** Lists up to `mostRows` rows, with a section for each group of installations that agree. Uncertain rows are cut first. */
+/** Lists up to `mostRows` rows, with a section for each group of installations that agree. Its uncertain rows are cut first. */
 export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.rows): Elsewhere {
   const { allowedElsewhere = [], workloadsElsewhere = [] } = reach
   const entries = [
@@ -45,8 +45,14 @@ export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.ro
     ...workloadsElsewhere,
     ...allowedElsewhere.filter(({ dependsOn }) => dependsOn),
   ]
-  const groups = groupBy(entries.slice(0, mostRows), ({ installations }) => JSON.stringify(installations))
-  const cutEntries = entries.slice(mostRows)
+  const keyOf = ({ installations }: (typeof entries)[number]) => JSON.stringify(installations)
+  // The groups take turns, so that one with many rows cannot hide another.
+  const inTurns = [...groupBy(entries, keyOf).values()]
+    .flatMap(group => group.map((entry, turn) => ({ entry, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ entry }) => entry)
+  const groups = groupBy(inTurns.slice(0, mostRows), keyOf)
+  const cutEntries = inTurns.slice(mostRows)
   const cutNames = formatTargetNames([...new Set(cutEntries.flatMap(({ installations }) => installations))])
   return {
     sections: Array.from(groups.values(), group => ({
@@ -88,11 +94,18 @@ function toConnectionRow({ from, to, ports, rules, dependsOn }: ConnectionElsewh
   const prefix = doubt ? [{ text: rules.length > 0 ? `${doubt}; as written: ` : doubt }] : []
   return {
     sign: doubt ? '?' : '✓',
-    ports: ports.length > 0 ? formatPortRanges(ports) : 'depends',
+    ports: formatPorts(ports),
     text: formatEnds({ from, to }),
     names: listTitles([...from, ...to]),
     because: doubt || rules.length > 0 ? [...prefix, ...ruleParts] : [{ text: 'no rule is needed' }],
   }
+}
+
+function formatPorts(ports: ConnectionElsewhere['ports']): string {
+  if (ports.length === 0) return 'depends'
+  const exceptions = invertPortRanges(ports)
+  const isShorter = exceptions.length > 0 && exceptions.length + 1 < ports.length
+  return isShorter ? `every port but ${formatPortRanges(exceptions)}` : formatPortRanges(ports)
 }
 
 const listTitles = (ends: readonly EndElsewhere[]): string[] => [...new Set(ends.map(({ title }) => title))]

@@ -14,7 +14,7 @@ import { createConnectionLists, type EndpointGroup, type WorkloadConnections } f
 import { formatReachMarkdown } from './markdown.ts'
 import { formatPeerNames } from './names.ts'
 import { buildOverview } from './overview/overview.ts'
-import { formatOverview, toParagraph } from './overview/text.ts'
+import { createPortsColumn, formatOverview, toParagraph } from './overview/text.ts'
 import { reachListNotes, reachOverviewNotes } from './picture/notes.ts'
 import { buildReachPicture, type PictureNode } from './picture/picture.ts'
 import { mergeDeniedRows } from './short-lists.ts'
@@ -72,7 +72,7 @@ function formatElsewhere({ sections, notes }: Elsewhere, nameObject?: NameObject
   const formatPart = ({ text, place }: ElsewherePart) =>
     place ? `${text} at ${nameObject?.(place.uri) ?? formatFileLine(place.uri, place.range)}` : text
   const paragraphs = sections.map(({ title, rows }) => {
-    const padPorts = createColumn(rows.map(({ ports }) => ports))
+    const padPorts = createPortsColumn(rows)
     const formatRow = ({ sign, ports, text, because }: ElsewhereRow) =>
       `    ${sign} ${ports === '' ? '' : `${padPorts(ports)}  `}${text}  (${because.map(formatPart).join('')})`
     return [title, ...rows.map(formatRow)]

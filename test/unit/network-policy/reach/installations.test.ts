@@ -37,6 +37,11 @@ test('Only the ports that the listed installation lacks are added, with their ru
   assert.match(formatReach(list, 'text'), /^Everything else is denied in dev\. /m)
 })
 
+test('A connection that another installation opens on all ports names the exceptions', () => {
+  const list = compare([admit('in', app('web'), 80)], [admit('in', app('web'))])
+  assert.deepEqual(listRows(list), ['Only in prod: ✓ every port but TCP 80 shop/web → shop/db'])
+})
+
 test('A mark splits workloads that the listed installation treats alike', () => {
   const list = compare([admit('in', { podSelector: {} }, 80)], [admit('in', app('web'), 80)])
   assert.deepEqual(listRows(list), [])
@@ -105,14 +110,18 @@ test('Overlays that agree share their rows', () => {
   assert.equal(list.allowedElsewhere?.[0]?.rules.length, 10)
 })
 
-test('A long list says what it cuts, and keeps the connections from addresses', () => {
+test('A long list says what it cuts, and keeps the connections from addresses and a row of each installation', () => {
   const names = Array.from({ length: 60 }, (_, i) => `app-${i}`)
   const ingress = [...names.map(name => ({ from: [app(name)] })), { from: [block('198.51.100.0/24')] }]
   const prod = { objects: [policy('in', { ...app('db'), ingress })] }
-  const list = listDev({}, { prod }, [...BASE, ...names.map(name => deployment(name))])
-  assert.equal(list.allowedElsewhere?.length, 61)
+  const list = listDev({}, { prod, stage: { objects: [admit('in', app('api'), 80)] } }, [
+    ...BASE,
+    ...names.map(name => deployment(name)),
+  ])
+  assert.equal(list.allowedElsewhere?.length, 62)
+  assert.equal(listRows(list).at(-1), 'Only in stage: ✓ TCP 80 shop/api → shop/db')
   assert.equal(listRows(list)[0], 'Only in prod: ✓ every port 198.51.100.0/24 → shop/db')
-  assert.match(formatReach(list, 'text'), /^This list leaves out 11 more rows for prod: /m)
+  assert.match(formatReach(list, 'text'), /^This list leaves out 12 more rows for prod: /m)
 })
 
 test('A policy that is not evaluated makes the differences uncertain', () => {

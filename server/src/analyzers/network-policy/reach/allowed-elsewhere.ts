@@ -62,9 +62,11 @@ export function listAllowedElsewhere(
   }
 }
 
-/** A long list is cut at its end, so the connections from addresses come first. */
+const SOURCE_ORDER = ['addresses', 'others', 'workload']
+
+/** A long list is cut at its end, so the certain connections from outside of the files come first. */
 const rankOf = ({ dependsOn, from }: ConnectionElsewhere): number =>
-  (dependsOn ? 2 : 0) + (from[0]?.type === 'addresses' ? 0 : 1)
+  (dependsOn ? SOURCE_ORDER.length : 0) + SOURCE_ORDER.indexOf(from[0]?.type ?? '')
 
 function mergeInstallations<Item extends { installations: string[] }>(
   items: readonly Keyed<Item>[],
