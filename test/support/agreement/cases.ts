@@ -1,5 +1,5 @@
 /** The inputs of test/cases/commands, for properties that must hold for any files. The commands of a case are not run. */
-import { type Case, isHostileCase, listCases, readCase } from '../cli/case-file.ts'
+import { type Case, isHostileCase, listCases, readCase, type Step } from '../cli/case-file.ts'
 import { unpackCase } from '../cli/case-folder.ts'
 import { folderWith } from '../cli/in-process.ts'
 import type { Versions } from './changes.ts'
@@ -18,8 +18,16 @@ export const listCasesWith = (pattern: RegExp): string[] =>
     [...files.values(), ...changedFiles.values()].some(content => pattern.test(content.toString())),
   )
 
+/** Lists the cases with changed files, unless their recording already shows that a `diff` of all files reports something. */
 export const listCasesWithChanges = (): string[] =>
-  listOrdinaryCases(({ setup, changedFiles }) => changedFiles.size + setup.deleted.length > 0)
+  listOrdinaryCases(
+    ({ setup, changedFiles, steps }) => changedFiles.size + setup.deleted.length > 0 && !reportsChange(steps[0]),
+  )
+
+const reportsChange = (step: Step | undefined): boolean =>
+  step !== undefined &&
+  /^whichrule diff( --fail-on \S+| --verbose)*$/.test(step.command) &&
+  !/^No change/m.test(step.recordedStdout)
 
 /** Writes the files that the first command of a case sees, without a commit. The folder is deleted after the test. */
 export const unpackInput = (id: string): string => unpackCase({ ...readCase(id), steps: [] }, folderWith({}))
