@@ -123,6 +123,7 @@ test.each([
   'helm repo add cilium https://helm.cilium.io',
   'url: https://github.com/cilium/cilium',
   'chart: cilium-dashboards',
+  'note: see cilium/cilium#20550',
   'chart: cilium\nvalues:\n  policyCIDRMatchMode: [nodes]',
 ])('%j installs no Cilium whose ipBlocks miss the nodes', text => {
   assert.equal(hintsOf(text).findCilium(), undefined)

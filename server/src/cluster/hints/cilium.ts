@@ -9,7 +9,7 @@ const INSTALLATIONS = [
   // Its chart in a kustomization, or as a dependency
   String.raw`- name: ["']?cilium["']?\s(?=(?:.*\n){0,3}?[ \t]*repo(?:sitory)?:)`,
   // Its chart in a helm command or a registry, and the agent's image
-  String.raw`(?<!github(?:usercontent)?\.com/)\b(?:cilium|charts(?:-mirror)?)/cilium(?![\w/.-])`,
+  String.raw`(?<!github(?:usercontent)?\.com/)\b(?:cilium|charts(?:-mirror)?)/cilium(?![\w/.#-])`,
   String.raw`\bcilium install\b`,
   String.raw`\bname: ["']?cilium-config\b`,
   // The options of RKE2, minikube, kubespray and AKS

@@ -13,7 +13,9 @@ function runs(set: ReadSet): void {
       if (!verdict) continue
       const about = JSON.stringify(one)
       const isUndefined = (one.undefined ?? []).some(cause => cause === 'hostNetwork')
-      assert.equal(allows(verdict, one), isUndefined || one.expect.dependsOn ? 'depends' : one.expect.allowed, about)
+      // A range stands for its hosts, so it has no doubt about whether a pod has the address.
+      const hasDoubt = one.expect.dependsOn?.some(unknown => !unknown.startsWith('whether a pod has '))
+      assert.equal(allows(verdict, one), isUndefined || hasDoubt ? 'depends' : one.expect.allowed, about)
       const told = [...rulesOn(found, verdict, one), ...policiesOn(found, verdict)]
       for (const wanted of deciding(one)) assert(told.includes(wanted), `${wanted}: ${about}`)
     }
