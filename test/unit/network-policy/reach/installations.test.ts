@@ -31,6 +31,7 @@ const block = (cidr: string, ...except: string[]) => ({ ipBlock: { cidr, except 
 test('Only the ports that the listed installation lacks are added, with their rule', () => {
   const list = compare([admit('in', app('web'), 80, 81)], [admit('in', app('web'), 81, 82)])
   assert.deepEqual(listRows(list), ['Only in prod: ✓ TCP 82 shop/web → shop/db'])
+  assert(!('probe' in list))
   assert.deepEqual(listMarkedLines(list), ['✓ TCP 80-81 from web (TCP 80 denied in prod)'])
   const [{ from, rules } = assert.fail()] = list.allowedElsewhere ?? []
   assert.deepEqual([list.ends[from[0]?.end ?? -1]?.title, rules[0]?.uri], ['shop/web', 'prod/all.yaml'])
@@ -89,6 +90,48 @@ test('A workload that overlays move and rename is the same', () => {
   const fromApi = admit('api', app('api'), 80)
   const list = listDev(moveTo('dev'), { eu: moveTo('eu', fromApi), us: moveTo('us', fromApi) }, base)
   assert.deepEqual([listRows(list), listMarkedLines(list)], [['Only in eu, us: ✓ TCP 80 eu/api → eu/db-eu'], []])
+})
+
+test('Pods that only a selector names move with the workloads', () => {
+  const base = [...BASE, admit('debug', app('debug'), 80), admit('neighbors', { podSelector: {} }, 81)]
+  const fromJob = admit('job', app('job'), 80)
+  const list = listDev(moveTo('dev'), { eu: moveTo('eu', fromJob), us: moveTo('us', fromJob) }, base)
+  assert.deepEqual(
+    [listRows(list), listMarkedLines(list)],
+    [['Only in eu, us: ✓ TCP 80 pods with app=job in eu → eu/db-eu'], []],
+  )
+})
+
+test('A selector adds nothing if a wider one of the listed installation includes its pods', () => {
+  const list = compare([admit('in', { podSelector: {} }, 80)], [admit('in', app('job'), 80, 81)])
+  assert.deepEqual(listRows(list), ['Only in prod: ✓ TCP 81 pods with app=job in shop → shop/db'])
+})
+
+test('A selector adds nothing if only the listed installation has its workload', () => {
+  const base = [...BASE, admit('debug', app('debug'), 80)]
+  assert.equal(listDev({ objects: [deployment('debug')] }, { prod: {} }, base).installation, undefined)
+})
+
+test('A policy for pods that no file has is compared with what the listed installation does with these pods', () => {
+  const forCache = policy('cache', { ...app('cache'), ingress: [{ from: [app('web')], ports: [{ port: 6379 }] }] })
+  assert.deepEqual(listRows(compare([], [forCache])), [
+    'Only in prod: ✓ TCP 6379 shop/web → pods with app=cache in shop',
+  ])
+})
+
+test('A DNS name is compared with the wildcards of the other installation', () => {
+  const lookups = { toEndpoints: [{}], toPorts: [{ ports: [{ port: '53' }], rules: { dns: [{ matchPattern: '*' }] } }] }
+  const toNames = (...toFQDNs: object[]) => ({
+    apiVersion: 'cilium.io/v2',
+    kind: 'CiliumNetworkPolicy',
+    metadata: { name: 'out', namespace: 'shop' },
+    spec: { endpointSelector: app('web').podSelector, egress: [lookups, { toFQDNs }] },
+  })
+  const list = compare(
+    [toNames({ matchPattern: '*.example.com' })],
+    [toNames({ matchName: 'api.example.com' }, { matchName: 'example.org' })],
+  )
+  assert.deepEqual(listRows(list), ['Only in prod: ✓ every port shop/web → example.org'])
 })
 
 test('A workload that only another installation has is one row, and the rules for it are further rows', () => {

@@ -30,6 +30,7 @@ import {
   type NamedReach,
 } from './compared-pairs.ts'
 import { findExtraPorts, type PortDifference } from './port-differences.ts'
+import type { ProbedReach } from './probe.ts'
 
 /** An item of one installation. Items of different installations with the same key are merged. */
 interface Keyed<Item> {
@@ -47,7 +48,7 @@ interface ExtraPair {
 }
 
 export function listAllowedElsewhere(
-  shown: Reach,
+  shown: ProbedReach,
   others: readonly NamedReach[],
 ): Pick<Reach, 'allowedElsewhere' | 'workloadsElsewhere'> {
   const compared = others.map(({ name, reach }) => ({ name, comparison: compareLists(reach, shown) }))
@@ -116,10 +117,10 @@ function listExtraConnections(comparison: Comparison, name: string): Keyed<Conne
   return mergePairs([...addressPairs, ...pairs]).flatMap(group => toConnection(list, group, name))
 }
 
-function toKeyedEnd({ list, counterparts }: Comparison, index: number): Keyed<EndElsewhere>[] {
+function toKeyedEnd({ list, otherList, counterparts }: Comparison, index: number): Keyed<EndElsewhere>[] {
   const [end, counterpart] = [list.ends[index], counterparts[index]]
   if (!end || !counterpart) return []
-  const listedAs = counterpart.isListed && counterpart.end !== undefined && { end: counterpart.end }
+  const listedAs = counterpart.end !== undefined && counterpart.end < otherList.ends.length && { end: counterpart.end }
   return [{ key: counterpart.key, item: { type: end.type, title: end.title, ...listedAs } }]
 }
 

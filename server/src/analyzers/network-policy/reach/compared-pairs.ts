@@ -3,36 +3,40 @@
 import type { Reach, ReachAddresses, ReachVerdict } from '../../../api/reach.ts'
 import { compareAscending } from '../../../base/compare.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { memoizeByObject } from '../../../base/memoize.ts'
+import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { parseIp } from '../../../kubernetes/ip.ts'
 import type { IpRange } from '../../../kubernetes/ip-ranges.ts'
 import { type Counterpart, findCounterparts } from './counterparts.ts'
+import { listNamedEndsOf, type ProbedReach, type ProbedVerdicts, probeConnections } from './probe.ts'
 
 export interface NamedReach {
   /** The name of the installation: "overlays/prod". */
   name: string
-  reach: Reach
+  reach: ProbedReach
 }
 
 export interface Comparison {
-  list: Reach
+  list: ProbedReach
   otherList: Reach
   /** For each end of `list`. */
   counterparts: readonly Counterpart[]
+  /** The verdicts of the other installation that its list lacks. */
+  unlisted: ProbedVerdicts | undefined
 }
 
-export const compareLists = (list: Reach, otherList: Reach): Comparison => ({
-  list,
-  otherList,
-  counterparts: findCounterparts(list, otherList),
-})
+export function compareLists(list: ProbedReach, otherList: ProbedReach): Comparison {
+  const { counterparts, furtherPods } = findCounterparts(list, otherList)
+  return { list, otherList, counterparts, unlisted: otherList.probe && probeConnections(otherList.probe, furtherPods) }
+}
 
 /** The indexes of ends that have the same verdicts in each of the compared lists. */
 export type EndClass = readonly [number, ...number[]]
 
 export function classifyEnds({ ends }: Reach, comparisons: readonly Comparison[]): EndClass[] {
-  const groupIn = ({ otherList, counterparts }: Comparison, i: number) =>
-    otherList.ends[counterparts[i]?.end ?? -1]?.group
+  function groupIn({ otherList, counterparts, unlisted }: Comparison, i: number) {
+    const end = counterparts[i]?.end
+    return end === undefined ? '' : (otherList.ends[end]?.group ?? `class ${unlisted?.classOf(end)}`)
+  }
   const classes = groupBy(ends.keys(), i =>
     [ends[i]?.group, ...comparisons.map(comparison => groupIn(comparison, i))].join(),
   )
@@ -72,10 +76,12 @@ export function isOnePod(ends: Reach['ends'], from: number, to: number): boolean
 
 /** The verdict of the other installation. Undefined if it lacks an end. */
 export function findOtherVerdict(
-  { otherList, counterparts }: Comparison,
+  { otherList, counterparts, unlisted }: Comparison,
   [from, to]: ClassPair['ends'],
 ): ReachVerdict | undefined {
-  return otherList.verdicts[otherList.matrix[counterparts[from]?.end ?? -1]?.[counterparts[to]?.end ?? -1] ?? -1]
+  const [source, destination] = [counterparts[from]?.end, counterparts[to]?.end]
+  if (source === undefined || destination === undefined) return undefined
+  return otherList.verdicts[otherList.matrix[source]?.[destination] ?? -1] ?? unlisted?.between(source, destination)
 }
 
 export const DIRECTIONS = ['from', 'to'] as const
@@ -94,32 +100,38 @@ export interface AddressPart {
 }
 
 /** Splits the addresses of a workload wherever either list does. */
-export function listAddressParts(
-  { list, otherList, counterparts }: Comparison,
-  end: number,
-  direction: Direction,
-): AddressPart[] {
-  const ownAddresses = listAddresses(list, end, direction)
-  const otherAddresses = listAddresses(otherList, counterparts[end]?.end ?? -1, direction)
-  const toPart = (addresses: ReachAddresses, range: IpRange | undefined, counterpart: ReachAddresses | undefined) => {
+export function listAddressParts(comparison: Comparison, end: number, direction: Direction): AddressPart[] {
+  const { list, otherList, counterparts, unlisted } = comparison
+  const side = direction === 'to' ? 'egress' : 'ingress'
+  const otherEnd = counterparts[end]?.end ?? -1
+  const listed = findAddresses(list, end, direction)?.addresses ?? []
+  const { addresses: otherAddresses = [], verdicts: otherVerdicts = [] } =
+    findAddresses(otherList, otherEnd, direction) ?? unlisted?.outside(otherEnd, side) ?? {}
+  const toPart = (addresses: ReachAddresses, range: IpRange | undefined, otherVerdict: ReachVerdict | undefined) => {
     const verdict = list.verdicts[addresses.verdict]
-    return verdict ? { addresses, range, verdict, otherVerdict: otherList.verdicts[counterpart?.verdict ?? -1] } : []
+    return verdict ? { addresses, range, verdict, otherVerdict } : []
   }
-  const byTitle = new Map(otherAddresses.map(addresses => [addresses.title, addresses]))
+  const byName = new Map(otherAddresses.map(({ title, verdict }) => [title, otherVerdicts[verdict]]))
+  const getNamedEnds = once(() =>
+    groupBy(list.probe ? listNamedEndsOf(list.probe, end, side) : [], ({ title }) => title),
+  )
+  function probeName(name: string): ReachVerdict | undefined {
+    const [named] = getNamedEnds().get(name) ?? []
+    return named && unlisted?.withNamedEnd(otherEnd, side, named)
+  }
   return [
-    ...ownAddresses
+    ...listed
       .filter(({ ranges }) => ranges.length === 0)
-      .flatMap(named => toPart(named, undefined, byTitle.get(named.title) ?? otherAddresses.at(-1))),
-    ...Array.from(
-      overlapRanges(sortRanges(ownAddresses), sortRanges(otherAddresses)),
-      ({ addresses, range, counterpart }) => toPart(addresses, range, counterpart),
-    ).flat(),
+      .flatMap(named => toPart(named, undefined, byName.get(named.title) ?? probeName(named.title))),
+    ...[...overlapRanges(sortRanges(listed), sortRanges(otherAddresses))].flatMap(({ addresses, range, counterpart }) =>
+      toPart(addresses, range, otherVerdicts[counterpart?.verdict ?? -1]),
+    ),
   ]
 }
 
-function listAddresses({ ends }: Reach, index: number, direction: Direction): readonly ReachAddresses[] {
+function findAddresses({ ends, verdicts }: Reach, index: number, direction: Direction) {
   const end = ends[index]
-  return end?.type === 'workload' ? end.outside[direction] : []
+  return end?.type === 'workload' ? { addresses: end.outside[direction], verdicts } : undefined
 }
 
 interface ListedRange extends IpRange {

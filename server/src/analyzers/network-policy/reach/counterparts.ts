@@ -1,28 +1,69 @@
 /** Finds the ends of one installation's list in the list of another. */
 
-import type { Reach, ReachEnd, ReachWorkload } from '../../../api/reach.ts'
+import type { ReachEnd, ReachWorkload } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { memoize } from '../../../base/memoize.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { resolveNamespace } from '../explain/resolve-ends.ts'
+import type { Probe, ProbedReach } from './probe.ts'
 
 export interface Counterpart {
-  /** The end of the other list that has the verdicts for these pods. Undefined if that installation lacks the workload. */
+  /** An index into the ends of the other list, followed by `furtherPods`. Undefined if that installation lacks the workload. */
   end: number | undefined
-  /** Whether the other list has these pods themselves, and not only an end that includes them. */
-  isListed: boolean
   /** Equal for the same pods, also if they come from different lists. */
   key: string
 }
 
-/** Returns the counterpart in `otherList` of each end of `list`. */
-export function findCounterparts(list: Reach, otherList: Reach): Counterpart[] {
+/**
+ * Returns the counterpart in `otherList` of each end of `list`. Pods that only a selector describes can be in any
+ * installation, so those that `otherList` lacks become its `furtherPods`.
+ */
+export function findCounterparts(
+  list: ProbedReach,
+  otherList: ProbedReach,
+): { counterparts: Counterpart[]; furtherPods: PodEndpoint[] } {
   const workloads = matchWorkloads(list.ends, otherList.ends)
+  const movedPods = list.probe && otherList.probe ? moveSelectorPods(list.probe, otherList.probe, workloads) : []
+  const listedPods = new Map(otherList.probe?.pods.flatMap((pod, i) => (pod.workload ? [] : [[keyOfPod(pod), i]])))
   const bySource = groupBy(list.ends.filter(isWorkload), sourceOf)
-  const byTitle = new Map(otherList.ends.map(({ title }, i) => [title, i]))
-  return list.ends.map((end, i) => {
-    const index = workloads.get(i) ?? byTitle.get(end.title)
-    if (index !== undefined) return { end: index, isListed: true, key: `end ${index}` }
-    if (end.type === 'others') return { end: otherList.ends.length - 1, isListed: false, key: end.title }
-    const hasSiblings = (bySource.get(sourceOf(end))?.length ?? 0) > 1
-    return { end: undefined, isListed: false, key: `${sourceOf(end)} ${hasSiblings ? end.title : ''}` }
+  const furtherPods: PodEndpoint[] = []
+  const counterparts = list.ends.map((end, i): Counterpart => {
+    const pod = movedPods[i]
+    const index = workloads.get(i) ?? (pod && listedPods.get(keyOfPod(pod)))
+    if (index !== undefined) return { end: index, key: `end ${index}` }
+    if (pod) return { end: otherList.ends.length + furtherPods.push(pod) - 1, key: keyOfPod(pod) }
+    const source = isWorkload(end) ? sourceOf(end) : ''
+    return { end: undefined, key: bySource.get(source)?.length === 1 ? source : `${source} ${end.title}` }
+  })
+  return { counterparts, furtherPods }
+}
+
+const keyOfPod = ({ namespace, labels, namespaceLabels, isDnsPortAssumed, representsOthers }: PodEndpoint): string =>
+  JSON.stringify([namespace, [...labels].sort(), [...namespaceLabels].sort(), isDnsPortAssumed, representsOthers])
+
+/**
+ * Returns the pods of each end as the other installation would have them, and undefined for a workload. They move to
+ * another namespace if all workloads of their own do.
+ */
+function moveSelectorPods(
+  probe: Probe,
+  otherProbe: Probe,
+  workloads: ReadonlyMap<number, number>,
+): (PodEndpoint | undefined)[] {
+  const movesByNamespace = groupBy(workloads, ([i]) => probe.pods[i]?.namespace)
+  const findNamespace = memoize((namespace: string) => {
+    const destinations = (movesByNamespace.get(namespace) ?? []).flatMap(([, j]) => otherProbe.pods[j]?.namespace ?? [])
+    return destinations.includes(namespace) ? namespace : (destinations[0] ?? namespace)
+  })
+  return probe.pods.map(pod => {
+    if (pod.workload) return undefined
+    if (pod.namespace === '') return pod
+    const namespace = findNamespace(pod.namespace)
+    const resolved = resolveNamespace(namespace, otherProbe.cluster)
+    const labelsInFiles = probe.cluster.namespaceLabels(pod.namespace)
+    const selectorLabels = [...pod.namespaceLabels].filter(([key, value]) => labelsInFiles.get(key) !== value)
+    const namespaceLabels = new Map([...resolved.namespaceLabels, ...selectorLabels])
+    return { ...pod, ...(pod.isDnsPortAssumed && resolved), namespace, namespaceLabels }
   })
 }
 

@@ -20,6 +20,7 @@ import {
   type NamedReach,
 } from './compared-pairs.ts'
 import { findDeniedPorts, hasAllPortsOf, type PortDifference } from './port-differences.ts'
+import type { ProbedReach } from './probe.ts'
 
 type NamedComparison = Comparison & { name: string }
 
@@ -39,7 +40,7 @@ type Marks = Record<Direction, Map<number, number>>
  * different marks. Undefined if no other installation denies a connection.
  */
 export function markDeniedConnections(
-  shown: Reach,
+  shown: ProbedReach,
   others: readonly NamedReach[],
 ): Pick<Reach, 'ends' | 'matrix' | 'verdicts'> | undefined {
   const comparisons = others.map(({ name, reach }) => ({ name, ...compareLists(shown, reach) }))

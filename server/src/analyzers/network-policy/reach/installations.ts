@@ -15,12 +15,14 @@ import {
 } from './compared-pairs.ts'
 import { markDeniedConnections } from './denied-elsewhere.ts'
 import { findDeniedPorts, findExtraPorts } from './port-differences.ts'
+import type { ProbedReach } from './probe.ts'
 
 /** Adds what only other installations allow to the shown list, and marks the connections that they deny. */
-export function withOtherInstallations({ name, reach }: NamedReach, others: readonly NamedReach[]): Reach {
+export function withOtherInstallations({ name, reach: shown }: NamedReach, others: readonly NamedReach[]): Reach {
+  const { probe, ...reach } = shown
   const compared = others.filter(installation => installation.reach.inScope > 0)
   if (compared.length === 0) return reach
-  const differences = { ...markDeniedConnections(reach, compared), ...listAllowedElsewhere(reach, compared) }
+  const differences = { ...markDeniedConnections(shown, compared), ...listAllowedElsewhere(shown, compared) }
   const isDifferent = Object.keys(differences).length > 0
   const notes = describeUncompared(reach, compared)
   if (!isDifferent && notes.length === 0) return reach
@@ -44,10 +46,10 @@ function describeUncompared({ leftOut }: Reach, others: readonly NamedReach[]): 
 }
 
 /** Whether neither list has a connection or a port that the other lacks, among the ends that both installations have. */
-export const hasSameConnections = (a: Reach, b: Reach): boolean =>
+export const hasSameConnections = (a: ProbedReach, b: ProbedReach): boolean =>
   a.inScope === 0 || b.inScope === 0 || (allowsNothingMore(a, b) && allowsNothingMore(b, a))
 
-function allowsNothingMore(list: Reach, otherList: Reach): boolean {
+function allowsNothingMore(list: ProbedReach, otherList: ProbedReach): boolean {
   const comparison = compareLists(list, otherList)
   const classes = classifyEnds(list, [comparison])
   for (const { ends, verdict } of listConnectedClasses(list, classes))

@@ -15,6 +15,7 @@ import { listIndexedPolicies, listKnownEnds } from './known-ends.ts'
 import { listReachMembers, type ReachMember } from './members.ts'
 import { evaluateClassPairs, type Pairs } from './pairs.ts'
 import { classifyPods, groupPodClasses, type PodClass, withUnselectedAccount } from './pod-classes.ts'
+import type { Probe } from './probe.ts'
 import { selectShownPlaceholders } from './shown-placeholders.ts'
 import { createSideTable } from './sides.ts'
 import { createVerdictTable } from './verdicts.ts'
@@ -36,15 +37,16 @@ export function* computeNetworkReach(
   policyNamespaces: readonly string[],
   evaluator: Evaluator,
   scope: ReachScope,
-): Task<ReachDraft> {
+): Task<ReachDraft & { probe: Probe }> {
   const { index } = evaluator
   const policies = listIndexedPolicies(index, policyNamespaces)
   const knownEnds = yield* listKnownEnds(policies, cluster)
   const { members, placeholders } = listReachMembers(knownEnds, scope)
   const requestedCount = members.filter(({ isInScope }) => isInScope).length
   const hasDoubts = policies.some(canRestOnAssumption)
+  const addDoubts = (pod: PodEndpoint) => (hasDoubts || pod.isDnsPortAssumed ? doubtPod(pod, cluster) : pod)
   const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))].map(
-    pod => (hasDoubts || pod.isDnsPortAssumed ? doubtPod(pod, cluster) : pod),
+    addDoubts,
   )
   const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const memberClasses = podClasses.slice(0, members.length)
@@ -83,6 +85,12 @@ export function* computeNetworkReach(
     ],
     notes: knownEnds.isComplete ? [] : [INCOMPLETE_NOTE],
     leftOut: requestedCount - inScopeCount,
+    probe: {
+      cluster,
+      evaluator,
+      addDoubts,
+      pods: [...members.map(({ pod }) => pod), ...shownPlaceholders.map(withUnselectedAccount)],
+    },
   }
 }
 
