@@ -56,7 +56,6 @@ export interface ConnectionElsewhere {
   installations: string[]
   from: EndElsewhere[]
   to: EndElsewhere[]
-  /** Can only be empty if `dependsOn` is set. The ports are then unknown. */
   ports: PortRange[]
   /** Set if the connection is uncertain there, with the unknowns of `ReachSide.dependsOn`. Empty for hostNetwork. */
   dependsOn?: string[]
@@ -169,6 +168,8 @@ export interface ReachVerdict {
   ports: ReachPorts[]
   /** For 'depends': the ports that are allowed in any case, if there are any. */
   certain?: PortRange[]
+  /** For 'depends': the ports that may be allowed. Can be absent if a policy is invalid YAML. */
+  possible?: PortRange[]
   egress: ReachSide
   ingress: ReachSide
   /** Set if other installations deny the connection, or some of its ports. */

@@ -102,7 +102,6 @@ function toConnectionRow({ from, to, ports, rules, dependsOn }: ConnectionElsewh
 }
 
 function formatPorts(ports: ConnectionElsewhere['ports']): string {
-  if (ports.length === 0) return 'depends'
   const exceptions = invertPortRanges(ports)
   const isShorter = exceptions.length > 0 && exceptions.length + 1 < ports.length
   return isShorter ? `every port but ${formatPortRanges(exceptions)}` : formatPortRanges(ports)

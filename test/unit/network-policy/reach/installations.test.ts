@@ -176,7 +176,7 @@ test('A policy that is not evaluated makes the differences uncertain', () => {
   }
   const text = formatReach(compare([admit('in', app('web'), 80)], [admit('in', app('web'), 80), calico]), 'text')
   assert.match(text, /TCP 80 +from web +\(may be denied in prod\)/)
-  assert.match(text, /^Only in prod\n +\? depends .*depends on GlobalNetworkPolicy all/m)
+  assert.match(text, /^Only in prod\n +\? every port .*depends on GlobalNetworkPolicy all/m)
 })
 
 test.each(['text', 'markdown', 'mermaid', 'svg'] as const)('The format %s shows the differences', format => {

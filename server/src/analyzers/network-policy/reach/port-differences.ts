@@ -35,24 +35,25 @@ export const findDeniedPorts = (
 export const hasAllPortsOf = (verdict: ReachVerdict, { ports }: PortDifference): boolean =>
   subtractPorts(writtenPorts(verdict), ports).length === 0
 
-type Ports = Pick<ReachVerdict, 'allowed' | 'ports' | 'certain'>
+type Ports = Pick<ReachVerdict, 'allowed' | 'ports' | 'certain' | 'possible'>
 
 const NO_VERDICT: Ports = { allowed: 'none', ports: [] }
 
 const extraPortsOf = memoizeByObject((verdict: ReachVerdict) =>
   memoizeByObject((otherVerdict: Ports): PortDifference[] => {
     const extra = subtractPorts(writtenPorts(verdict), writtenPorts(otherVerdict))
-    const doubted = subtractPorts(extra, certainPorts(verdict))
-    // If no written port is in doubt, the doubt is about further ports.
-    const mayAllowMore =
-      verdict.allowed === 'depends' &&
-      otherVerdict.allowed !== 'depends' &&
-      subtractPorts(writtenPorts(verdict), certainPorts(verdict)).length === 0
-    const uncertain = mayAllowMore ? [{ ports: [], isUncertain: true, key: 'unknown' }] : toDifferences(doubted, true)
+    const doubted = subtractPorts(
+      unionOfPorts([...extra, ...subtractPorts(possiblePorts(verdict), possiblePorts(otherVerdict))]),
+      certainPorts(verdict),
+    )
     const dependsOn = [...new Set([verdict.egress, verdict.ingress].flatMap(side => side.dependsOn ?? []))]
     return [
       ...toDifferences(subtractPorts(extra, doubted), false),
-      ...uncertain.map(difference => ({ ...difference, dependsOn, key: `${difference.key} ${dependsOn}` })),
+      ...toDifferences(doubted, true).map(difference => ({
+        ...difference,
+        dependsOn,
+        key: `${difference.key} ${dependsOn}`,
+      })),
     ]
   }),
 )
@@ -60,11 +61,9 @@ const extraPortsOf = memoizeByObject((verdict: ReachVerdict) =>
 const deniedPortsOf = memoizeByObject((verdict: ReachVerdict) =>
   memoizeByObject((otherVerdict: ReachVerdict): PortDifference[] => {
     const missing = subtractPorts(writtenPorts(verdict), writtenPorts(otherVerdict))
-    if (otherVerdict.allowed !== 'depends') return toDifferences(missing, false)
-    return toDifferences(
-      unionOfPorts([...missing, ...subtractPorts(certainPorts(verdict), certainPorts(otherVerdict))]),
-      true,
-    )
+    const denied = subtractPorts(missing, possiblePorts(otherVerdict))
+    const doubted = unionOfPorts([...missing, ...subtractPorts(certainPorts(verdict), certainPorts(otherVerdict))])
+    return [...toDifferences(denied, false), ...toDifferences(subtractPorts(doubted, denied), true)]
   }),
 )
 
@@ -76,3 +75,6 @@ const writtenPorts = ({ ports, certain = [] }: Ports): PortSet<number> =>
 
 const certainPorts = (verdict: Ports): PortSet<number> =>
   verdict.allowed === 'depends' ? toPortSet(verdict.certain ?? []) : writtenPorts(verdict)
+
+const possiblePorts = (verdict: Ports): PortSet<number> =>
+  verdict.possible ? toPortSet(verdict.possible) : writtenPorts(verdict)

@@ -56,6 +56,7 @@ function verdictOf(egress: NumberedSide, ingress: NumberedSide): ReachVerdict {
     allowed: isUncertain ? 'depends' : classifyPortCoverage(ports),
     ports: toReachPorts(ports, rules => [...rules]),
     ...(certainlyAllowedPorts.length > 0 && { certain: certainlyAllowedPorts }),
+    ...(combinedDecision && { possible: joinPortRanges(combinedDecision.mayAllow) }),
     egress: egress.result,
     ingress: ingress.result,
   }
