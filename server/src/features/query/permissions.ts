@@ -6,11 +6,9 @@ import { emptyProvenance } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holder, Holders, HoldersResult, Permissions, Who } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
-import { memoize, once } from '../../base/memoize.ts'
-import { runSync, type Task } from '../../base/task.ts'
-import type { FileSearch } from '../../cluster/search-scope.ts'
+import { memoize } from '../../base/memoize.ts'
+import { completedTask, runSync, type Task } from '../../base/task.ts'
 import { groupsOfUser } from '../../kubernetes/identities.ts'
-import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { ANY_NAMESPACE } from '../../request/model/normalize.ts'
@@ -18,16 +16,27 @@ import { requestProblem } from '../../request/model/problem.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
-import { createFileLookups } from '../../workspace/answers/names-in-files.ts'
+import { createFileLookups, type FileLookups } from '../../workspace/answers/names-in-files.ts'
 import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
 import { policyObjects } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
 import type { Target } from '../../workspace/targets/target.ts'
-import { formatPlace, type Place } from '../../yaml/path.ts'
+import { formatPlace } from '../../yaml/path.ts'
 import { listDependsOn } from './conditional-answers.ts'
 import { readRequestInput } from './explain.ts'
+import {
+  type Entry,
+  type FingerprintedList,
+  hasSameEntries,
+  isPartOf,
+  isSameList,
+  type List,
+  mergeEntries,
+  withFingerprints,
+  withTargets,
+} from './merged-lists.ts'
 import { getRequestFiles } from './request-files.ts'
 import { NOT_IN_FILES } from './unfounded-answers.ts'
 
@@ -120,18 +129,6 @@ export function listHoldersOfInput(
   return { problem, holders: [], byDefault: [], dependsOn: [], ...emptyProvenance() }
 }
 
-interface Entry {
-  object: KubernetesObject
-  at: Place
-}
-
-interface List<R extends Entry, Default> {
-  rows: readonly R[]
-  notes?: string[]
-  byDefault: Default[]
-  dependsOn: string[]
-}
-
 type ListScope = Pick<SnapshotQuery<unknown>, 'participants' | 'followsAccounts'>
 
 type AskList<R extends Entry, Default> = (
@@ -151,14 +148,14 @@ function* queryMergedList<R extends Entry, Default>(
   scope: ListScope,
   ask: AskList<R, Default>,
 ) {
-  const question = createListQuestion(scope, ask, settings, snapshot.memo(createFileLookups).isInFiles)
+  const question = createListQuestion(scope, ask, settings, snapshot.memo(createFileLookups))
   const answer = yield* askSnapshot(snapshot, question, settings)
   const { shown } = answer
   const { byDefault, dependsOn, notes = [] } = shown.value
-  const otherResults = answer.rows.filter(row => !question.isSame(row.value, shown.value))
+  const otherResults = answer.rows.filter(row => !hasSameEntries(shown.value, row.value))
   const entries = mergeEntries(
     shown.value.rows,
-    otherResults.flatMap(({ value }) => value.rows),
+    otherResults.flatMap(({ value }) => (isPartOf(value, shown.value) ? [] : value.rows)),
   )
   // A base is rarely applied next to its overlay. It adds its own entries, but casts no doubt on the others.
   const isBase = ({ cluster }: Row<unknown>) =>
@@ -167,7 +164,7 @@ function* queryMergedList<R extends Entry, Default>(
   const rowConditions = otherResults.some(row => likelyRows.includes(row)) ? [describeRowCondition(shown)] : []
   const provenance = yield* answer.provenance()
   return {
-    rows: (otherResults.length > 0 ? withTargets(entries, answer.rows, likelyRows) : entries).map(
+    rows: (otherResults.length > 0 ? withTargets(entries, answer.rows, likelyRows, shown) : entries).map(
       createRangeAdder(settings.locate),
     ),
     byDefault,
@@ -187,7 +184,7 @@ function createListQuestion<R extends Entry, Default>(
   { participants, followsAccounts }: ListScope,
   askList: AskList<R, Default>,
   settings: Settings,
-  isInFiles: FileSearch,
+  lookups: FileLookups,
 ): SnapshotQuery<FingerprintedList<R, Default>> {
   const analyzer = analyzerById('rbac')
   const server = resolveServerSettings(settings)
@@ -203,69 +200,15 @@ function createListQuestion<R extends Entry, Default>(
       const list = askList(
         analyzer,
         cluster.memo(policyObjects),
-        { ...server, cluster: { ...cluster.manifests, isInFiles } },
+        { ...server, cluster: { ...cluster.manifests, ...lookups } },
         targets,
       )
-      return withFingerprints(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
+      return withFingerprints(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace, targets)
     },
-    // The same files applied to another namespace produce different row texts, but are not a real alternative.
-    isSame: (a, b) => a.grants() === b.grants() || (a.namespace !== b.namespace && a.places() === b.places()),
+    isSame: isSameList,
+    hasSameOutcome: (known, list) => completedTask(hasSameEntries(known, list)),
     weightOf: ({ rows }) => rows.length,
     decidingObjects: ({ rows }) => rows.map(({ object }) => object),
-  }
-}
-
-/** Serializes a row without its source location, and without those of its steps. */
-const serializeEntry = (entry: Entry): string =>
-  JSON.stringify(entry, (key, value) => (key === 'object' || key === 'at' ? undefined : value))
-
-type ListRow<R> = Row<{ rows: readonly R[] }>
-
-/** Adds `onlyIn`, the names of the clusters that have the entry, to each entry that one of the likely clusters lacks. */
-function withTargets<R extends Entry>(
-  entries: readonly R[],
-  rows: readonly ListRow<R>[],
-  likely: readonly ListRow<R>[],
-) {
-  const lists = rows.map(row => ({ row, meanings: new Set(row.value.rows.map(serializeEntry)) }))
-  return entries.map((entry): R & { onlyIn?: string[] } => {
-    const having = lists.filter(({ meanings }) => meanings.has(serializeEntry(entry))).map(({ row }) => row)
-    return likely.every(row => having.includes(row)) ? entry : { ...entry, onlyIn: having.map(({ name }) => name) }
-  })
-}
-
-function mergeEntries<R extends Entry>(rows: readonly R[], others: readonly R[]): R[] {
-  const known = new Set(others.length > 0 ? rows.map(serializeEntry) : [])
-  return [
-    ...rows,
-    ...new Map(others.flatMap(row => (known.has(serializeEntry(row)) ? [] : [[serializeEntry(row), row]]))).values(),
-  ]
-}
-
-interface FingerprintedList<R extends Entry, Default> extends List<R, Default> {
-  /** The namespace that the files are applied to. */
-  namespace: string
-  /** A fingerprint of the rows' content, ignoring source locations. */
-  grants(): string
-  /** A fingerprint of the rows' source locations, which is independent of the namespace. */
-  places(): string
-}
-
-/**
- * Adds two lazy fingerprints to a list, so that overlays with the same result are shown once: `grants` covers the rows'
- * content, and `places` their source locations. Both ignore the caveat that the files specify no namespace.
- */
-function withFingerprints<R extends Entry, Default>(
-  list: List<R, Default>,
-  namespace: string,
-): FingerprintedList<R, Default> {
-  const { rows, dependsOn } = list
-  const caveats = dependsOn.filter(reason => reason !== FILES_NAMESPACE_REASON)
-  return {
-    ...list,
-    namespace,
-    grants: once(() => [...rows.map(serializeEntry), ...caveats].sort().join()),
-    places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), caveats.length])),
   }
 }
 

@@ -5,7 +5,7 @@ import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import type { QueryContext } from './context.ts'
 import { findGapConditions } from './gaps.ts'
 import { withoutChartMessage } from './required-values.ts'
-import { type Condition, nameClusters, type Row } from './rows.ts'
+import { type Condition, isSameResult, nameClusters, type Row } from './rows.ts'
 import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
 
 /** Names each cluster of the selection. */
@@ -47,4 +47,14 @@ function* findTemplateConditions<T>(context: QueryContext<T>, row: Row<T>): Task
     reduced.branches > 1 &&
     query.decidingObjects(row.value).some(({ outer }) => reduced.changed.has(outer))
   return canBranchesInteract || !query.isSame(value, row.value) ? [WITH_CONDITIONS] : []
+}
+
+/** Shows the first row. If all rows agree, it shows the most informative one, such as a row with a deciding rule. */
+export function chooseShownRow<T>(allRows: readonly Row<T>[], { query, scenarios }: QueryContext<T>): Row<T> {
+  // A list is for what the files install by default.
+  const rows = query.type === 'list' ? allRows.filter(({ cluster }) => !scenarios.get(cluster)?.isAdded) : allRows
+  const [first] = rows as [Row<T>]
+  const showsLargest = query.type === 'list' && query.showsLargest
+  if (!showsLargest && !rows.every(row => isSameResult(row, first, query))) return first
+  return rows.reduce((best, row) => (query.weightOf(row.value) > query.weightOf(best.value) ? row : best))
 }

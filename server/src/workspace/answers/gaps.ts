@@ -30,7 +30,7 @@ import { findBuildErrors } from '../target-selection/relevance.ts'
 import { findMissing } from '../target-selection/rendered-charts.ts'
 import { describeUnknownChange, readObjectName } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
-import { isFinalValue, readConnection, type SnapshotQuery, toSelectionQuery } from './context.ts'
+import { isAboutConnections, isFinalValue, readConnection, type SnapshotQuery, toSelectionQuery } from './context.ts'
 import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
 import { type Condition, isDefinite, type Row } from './rows.ts'
@@ -110,7 +110,9 @@ export function findGapConditions<T>(
 function withOutcome<T>(query: SnapshotQuery<T>, value: T): QueryWithOutcome {
   const { analyzer, participants, request } = toSelectionQuery(query)
   const connection = readConnection(query, value)
-  const participantsInCluster = participants.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+  // The other end of a listed connection can be anywhere.
+  const ends = query.type === 'list' && isAboutConnections(query) ? [] : participants
+  const participantsInCluster = ends.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
   return { analyzer, participants: participantsInCluster, request, connection }
 }
 

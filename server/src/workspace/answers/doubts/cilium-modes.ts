@@ -115,7 +115,7 @@ function canMatter<T>(
   query: SnapshotQuery<T>,
   targets: readonly Target[],
 ): boolean {
-  if (isAboutNodes && (query.type !== 'connection' || [query.request.from, query.request.to].every(isWorkloadEnd)))
+  if (isAboutNodes && query.type === 'connection' && [query.request.from, query.request.to].every(isWorkloadEnd))
     return false
   return !policyText || targets.flatMap(listNetworkPolicies).some(({ document }) => policyText.test(document.text))
 }

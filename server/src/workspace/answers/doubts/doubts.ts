@@ -3,7 +3,6 @@
 import { mapTask, type Task } from '../../../base/task.ts'
 import type { QueryContext } from '../context.ts'
 import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
-import { findDecidingApis } from './add-on-apis.ts'
 import { findBrokenValuesFiles } from './broken-values.ts'
 import { findCiliumModes } from './cilium-modes.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
@@ -19,7 +18,6 @@ const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [
   findUnexpandedSets,
   findOutsideGaps,
   findOutsideInstallers,
-  findDecidingApis,
 ]
 
 export const withDoubtsOfRows = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>

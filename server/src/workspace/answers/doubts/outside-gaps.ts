@@ -9,7 +9,7 @@ import { joinTargets } from '../../target-selection/joined-targets.ts'
 import { findBuildErrors } from '../../target-selection/relevance.ts'
 import { areAlternatives, isEnabled, isEntryPoint, isTestData, type Target } from '../../targets/target.ts'
 import { type QueryContext, toSelectionQuery } from '../context.ts'
-import { listEndNamespaces } from '../ends.ts'
+import { listEndNamespaces, listEnds } from '../ends.ts'
 import { findGapConditions } from '../gaps.ts'
 import type { Condition, Row } from '../rows.ts'
 import { canSetInstall, isUnexpandedSet } from './unexpanded-sets.ts'
@@ -52,7 +52,7 @@ export function* listOtherTargets<T>({ snapshot, selection }: QueryContext<T>, {
 
 /** A source counts if its destination is the namespace of an end, or if it is an ApplicationSet that can install the row. */
 function listUnreadFor<T>(source: Target, { cluster }: Row<T>, { snapshot, query }: QueryContext<T>): Gap[] {
-  const namespaces = listEndNamespaces(cluster.targets, query.participants)
+  const namespaces = listEndNamespaces(cluster.targets, listEnds(query, cluster.targets))
   return source.gaps.filter(gap => {
     if (!mayAddObjects(gap)) return false
     if (gap.isForAnyRow) return true
@@ -77,7 +77,7 @@ function listFailuresFor<T>(target: Target, { cluster }: Row<T>, { snapshot, que
   const kinds = listValues(/\bkind: *["']?(\w+)/g)
   if (!listPolicyKinds(query.analyzer.id).some(kind => kind !== 'Namespace' && kinds.includes(kind))) return []
   const written = listValues(/\bnamespace: *["']?([\w-]+)/g)
-  return listEndNamespaces(cluster.targets, query.participants)
+  return listEndNamespaces(cluster.targets, listEnds(query, cluster.targets))
     .filter(namespace => written.includes(namespace))
     .flatMap(namespace => failures.map(gap => ({ ...gap, scope: scopeOfDestination(namespace, gap.scope) })))
 }

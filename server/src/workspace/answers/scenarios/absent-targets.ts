@@ -6,7 +6,7 @@ import type { Task } from '../../../base/task.ts'
 import { isChart } from '../../charts/chart-target.ts'
 import { listDeclaredParticipants } from '../../snapshot/declared-participants.ts'
 import { ANYWHERE, findDeployedNamespace } from '../../target-selection/contents.ts'
-import { listNetworkPolicies } from '../../target-selection/policies.ts'
+import { listNetworkPolicies, selectsPodsOf } from '../../target-selection/policies.ts'
 import { without } from '../../targets/group.ts'
 import type { Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
@@ -14,12 +14,13 @@ import { listEndsIn } from '../ends.ts'
 import { findSourcePaths } from '../origins.ts'
 import type { Row } from '../rows.ts'
 import { buildScenario, varyRow } from './build.ts'
-import { extendRowName, runTrials, type Trial } from './trials.ts'
+import { extendRowName, runTrials, type Trial, toTrial } from './trials.ts'
 
 export function guessAbsentTargets<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
   const { snapshot, query, ask } = context
   const { targets } = row.cluster
-  if (query.type !== 'connection' || targets.length < 2) return []
+  if (targets.length < 2) return []
+  if (query.type !== 'connection') return guessAbsentFromList(context, row)
   const hasEnd = (target: Target) => listEndsIn(target, query.participants).length > 0
   const mayBeAbsent = (target: Target) =>
     target.source === 'kustomization' ? query.isAllowed(row.value) : isForItsOwnPods(target) && targets.some(hasEnd)
@@ -43,6 +44,17 @@ export function guessAbsentTargets<T>(context: QueryContext<T>, row: Row<T>): Tr
           return [{ type: 'absent target', title, scenario }]
         },
     )
+}
+
+/** A list has all workloads, so it leaves out each chart whose policies may be for the pods of another target. */
+function guessAbsentFromList<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
+  const { targets } = row.cluster
+  return targets
+    .filter(target => isChart(target) && !target.hasOwnNamespace && selectsPodsOf(target, without(targets, [target])))
+    .map(({ path }) => {
+      const title = `${row.name}, without ${titleOfTarget(context.snapshot.nameOf(path))}`
+      return toTrial({ type: 'absent target', title, scenario: varyRow(context, row, { type: 'omit', target: path }) })
+    })
 }
 
 /** Returns a note such as "Without exceptions: denied" for a kustomization that belongs to the row, and that alone allows the connection. */

@@ -6,11 +6,12 @@
 import { distinctBy } from '../../../base/distinct-by.ts'
 import type { Task } from '../../../base/task.ts'
 import type { JoinedTargets } from '../../target-selection/joined-targets.ts'
-import { isAccessQuery, isFinalValue, type QueryContext, type ScenarioRow } from '../context.ts'
-import { evaluateRows } from '../evaluate-rows.ts'
+import { isAboutConnections, isAccessQuery, isFinalValue, type QueryContext, type ScenarioRow } from '../context.ts'
+import { chooseShownRow, evaluateRows } from '../evaluate-rows.ts'
 import { hasVerdict, isDefinite, keepRowsWithFile, type Row } from '../rows.ts'
 import { guessAbsentTargets } from './absent-targets.ts'
 import { guessAddOnApis } from './add-on-apis.ts'
+import { guessLoneTargets } from './lone-targets.ts'
 import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets } from './omitted-targets.ts'
 import { guessOtherCharts } from './other-charts.ts'
@@ -20,37 +21,47 @@ import { guessValuesSets } from './values-sets.ts'
 
 type ListTrials = <T>(context: QueryContext<T>, rows: readonly Row<T>[]) => Task<Trial[]>
 
-/** The first list that changes the verdict ends the search. Then the answer is a table, and a longer one would not help. */
-const TRIAL_LISTS: readonly ListTrials[] = [
-  guessOmittedTargets,
-  guessValuesFiles,
-  guessValuesSets,
-  guessAddOnApis,
-  guessPlacements,
-  guessNeighbors,
-]
+/** Lists what else the files may install. What the user has selected or observed is not varied. */
+function listScenarios<T>({ snapshot, query, options }: QueryContext<T>): readonly ListTrials[] {
+  if (query.type === 'mount' || query.isInstallationKnown) return []
+  // A pasted denial can still come from a target that was left out.
+  if (query.isObserved) return [guessOmittedTargets]
+  // To pick a target says nothing about the APIs of its cluster.
+  if (options.target !== undefined || snapshot.settings.input === 'options')
+    return [guessOmittedTargets, guessAddOnApis]
+  return [
+    guessOmittedTargets,
+    guessValuesFiles,
+    guessValuesSets,
+    guessAddOnApis,
+    guessPlacements,
+    guessNeighbors,
+    guessLoneTargets,
+  ]
+}
 
-/** Returns the context with a cluster for each scenario that changes the verdict. */
-export function* withOtherRows<T>(context: QueryContext<T>): Task<QueryContext<T>> {
-  const { snapshot, selection, query, options } = context
-  const isPicked = options.target !== undefined || snapshot.settings.input === 'options'
-  // What the user has selected or observed is not varied. A pasted denial can still come from a target that was left out.
-  const lists = isPicked || query.isObserved || query.isInstallationKnown ? [guessOmittedTargets] : TRIAL_LISTS
-  if (selection.isEmpty || query.type === 'mount' || (lists.length === 1 && selection.addable.length === 0))
-    return context
+/** Returns the context with a cluster for each scenario that changes the result. */
+export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T>> {
+  const { selection, query } = context
+  const lists = listScenarios(context)
+  if (selection.isEmpty || lists.length === 0) return context
   const allRows = yield* evaluateRows(context, query.isObserved ? selection.likeliest : selection.clusters)
   const rows = keepRowsWithFile(allRows, query.askingFile)
   if (!hasOneVerdict(context, rows)) return context
 
   const known = rows.map(({ value }) => value)
+  const differing: TriedScenario<T>[] = []
   let isComplete = selection.isComplete
   for (const listTrials of lists) {
     const { tried, untried } = yield* runTrials(context, known, yield* listTrials(context, rows))
     const forRows = tried.filter(({ effect }) => effect !== 'note')
-    if (forRows.some(({ effect }) => effect)) return addRows(context, forRows, known[0] as T)
+    if (forRows.some(({ effect }) => effect)) differing.push(...forRows)
+    // The answer to a request is now a table, and a longer one would not help. A list needs the entries of all scenarios.
+    if (differing.length > 0 && isAccessQuery(query)) return addRows(context, differing, known[0] as T)
     isComplete &&= untried === 0
   }
-  return { ...context, selection: { ...selection, isComplete } }
+  const searched = { ...context, selection: { ...selection, isComplete } }
+  return differing.length > 0 ? addRows(searched, differing, known[0] as T) : searched
 }
 
 function hasOneVerdict<T>({ query }: QueryContext<T>, rows: readonly Row<T>[]): boolean {
@@ -61,17 +72,21 @@ function hasOneVerdict<T>({ query }: QueryContext<T>, rows: readonly Row<T>[]): 
 
 /** Only a definite verdict on a connection rests on where its ends are, and on what else is installed there. */
 const restsOnPlacement = <T>({ query, selection }: QueryContext<T>, rows: readonly Row<T>[]): boolean =>
-  query.type === 'connection' &&
+  isAboutConnections(query) &&
   selection.selected.length === 0 &&
-  rows.every(row => (isDefinite(row) || query.assumesDenial) && !isFinalValue(query, row.value))
+  rows.every(
+    row => (isDefinite(row) || !isAccessQuery(query) || query.assumesDenial) && !isFinalValue(query, row.value),
+  )
 
 function* guessPlacements<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
-  return restsOnPlacement(context, rows) ? yield* guessOtherNamespaces(context, rows[0] as Row<T>) : []
+  return context.query.type === 'connection' && restsOnPlacement(context, rows)
+    ? yield* guessOtherNamespaces(context, rows[0] as Row<T>)
+    : []
 }
 
 function* guessNeighbors<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   if (!restsOnPlacement(context, rows)) return []
-  const [first] = rows as [Row<T>]
+  const first = context.query.type === 'list' ? chooseShownRow(rows, context) : (rows[0] as Row<T>)
   return [...(yield* guessOtherCharts(context, first)), ...guessAbsentTargets(context, first)]
 }
 

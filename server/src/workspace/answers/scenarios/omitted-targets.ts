@@ -5,18 +5,31 @@
 
 import type { Task } from '../../../base/task.ts'
 import { policyObjects } from '../../snapshot/cluster.ts'
+import type { TargetSelection } from '../../target-selection/clusters.ts'
 import { isOperatorBundle } from '../../target-selection/contents.ts'
+import { listPods, selectsPodsOf } from '../../target-selection/policies.ts'
 import { mayHaveParticipant } from '../../target-selection/query.ts'
 import { without } from '../../targets/group.ts'
 import type { Target } from '../../targets/target.ts'
-import { isAccessQuery, type QueryContext } from '../context.ts'
+import { isForOtherCluster } from '../../targets/target.ts'
+import { isAboutConnections, isAccessQuery, type QueryContext } from '../context.ts'
+import { chooseShownRow } from '../evaluate-rows.ts'
 import { isDefinite, nameTargetAmong, type Row } from '../rows.ts'
 import { identifyTarget, varyRow } from './build.ts'
 import { runTrials, type Trial, toTrial } from './trials.ts'
 
 export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   const { selection, query, admittedIn } = context
-  if (!isAccessQuery(query) || rows.some(({ value }) => query.isFinal(value))) return []
+  const add = (row: Row<T>, target: Target) => varyRow(context, row, { type: 'add', added: identifyTarget(target) })
+  if (!isAccessQuery(query)) {
+    const shown = chooseShownRow(rows, context)
+    const targets = [
+      ...selection.addable,
+      ...(isAboutConnections(query) ? listPolicyTargetsBeside(shown, selection) : []),
+    ]
+    return targets.map(target => toTrial({ type: 'omitted target', scenario: add(shown, target) }))
+  }
+  if (rows.some(({ value }) => query.isFinal(value))) return []
   const isAllowed = rows.every(({ value }) => query.isAllowed(value))
   const seeksCause = query.isObserved !== undefined || query.assumesDenial
   // "Allowed by these files" has no tick, so a note is enough, unless the user is looking for the cause of a denial.
@@ -30,9 +43,22 @@ export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly
     toTrial(
       ...extended.map(row => ({
         type: isAllowed ? ('omitted target' as const) : ('allowing target' as const),
-        scenario: varyRow(context, row, { type: 'add', added: identifyTarget(target) }),
+        scenario: add(row, target),
       })),
     ),
+  )
+}
+
+/** Lists the targets of a list's other rows that a request would join to this one: they have policies for its pods, and none of these pods. */
+function listPolicyTargetsBeside({ cluster }: Row<unknown>, { clusters, selected }: TargetSelection): Target[] {
+  const { targets } = cluster
+  const names = new Set(listPods(targets).map(({ namespace, name }) => `${namespace}/${name}`))
+  const others = selected.length > 0 ? [] : without([...new Set(clusters.flatMap(row => row.targets))], targets)
+  return others.filter(
+    target =>
+      !targets.some(member => isForOtherCluster(member, target)) &&
+      !listPods([target]).some(({ namespace, name }) => names.has(`${namespace}/${name}`)) &&
+      selectsPodsOf(target, targets),
   )
 }
 

@@ -2,9 +2,11 @@
 
 import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { once } from '../../../base/memoize.ts'
 import { concatTask, mapTask, type Task } from '../../../base/task.ts'
+import type { Labels } from '../../../objects/selectors.ts'
 import { CLUSTER_DNS } from '../../../request/line/well-known-ends.ts'
-import { type ChartTarget, toReleaseOptions } from '../../charts/chart-target.ts'
+import { type ChartTarget, isChart, toReleaseOptions } from '../../charts/chart-target.ts'
 import { hasNameAsWords } from '../../files/paths.ts'
 import { isSamplePath } from '../../project/test-data.ts'
 import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from '../../target-selection/contents.ts'
@@ -21,10 +23,10 @@ import { identifyInCluster } from '../../targets/conflicts.ts'
 import type { ReleaseId } from '../../targets/scenario.ts'
 import { areAlternatives, isEntryPoint, type Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
-import { listEndNamespaces } from '../ends.ts'
+import { listEndNamespaces, listEnds } from '../ends.ts'
 import type { Row } from '../rows.ts'
 import { buildScenario, identifyRelease, varyRow } from './build.ts'
-import { extendRowName, type Trial } from './trials.ts'
+import { extendRowName, type NamedScenario, type Trial } from './trials.ts'
 import { listValuesOfRelease } from './values-files.ts'
 
 /** Adds each chart that no row has, in the namespaces of the ends. A chart without workloads, or in the configured namespace, is also tried with its values files. */
@@ -36,33 +38,36 @@ export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Tas
   // A configuration's namespace is for all charts, unlike -n.
   const configured = snapshot.settings.isNamespaceChosen ? undefined : options.namespace
   const type = configured === undefined ? 'other target' : 'chart in the configured namespace'
-  const ofEnds = listEndNamespaces(targets, query.participants).filter(name => name !== CLUSTER_DNS.namespace)
-  const others = yield* renderOtherCharts(context)
+  const ends = listEnds(query, targets)
+  const ofEnds = listEndNamespaces(targets, ends).filter(name => name !== CLUSTER_DNS.namespace)
+  const labels = once(() => ends.flatMap(end => describeEnd(end, targets).labels))
+  // A list has put its charts into one namespace without any evidence.
+  const unplaced = query.type === 'list' ? targets.filter(isChart).filter(chart => !chart.hasOwnNamespace) : []
+  const others = [...(yield* renderOtherCharts(context)), ...unplaced]
   const sources = others.length > 0 ? [...targets, ...(yield* snapshot.targets()).built, ...others] : []
   const named = [...listWrittenNamespaces(sources), ...listPeerNamespaces(sources)]
-  const listNamespaces = ({ chart }: ChartTarget) => {
+  const listNamespaces = (neighbor: ChartTarget) => {
+    const { chart, namespace } = neighbor
     // If policies name a namespace after a chart, that is where it is.
     const homes = named.filter(name => hasNameAsWords(name, chart.name))
-    return configured ? [configured] : ofEnds.filter(name => homes.length === 0 || homes.includes(name))
+    const places = configured ? [configured] : ofEnds.filter(name => homes.length === 0 || homes.includes(name))
+    return places.filter(name => name !== namespace || !unplaced.includes(neighbor))
+  }
+  function* listIn(namespace: string, neighbor: ChartTarget, paths: readonly string[]): Task<NamedScenario[]> {
+    const added: ReleaseId = { ...identifyRelease(neighbor), namespace, ...toValuesOf(paths) }
+    const scenario = varyRow(context, row, { type: 'add', added })
+    const [release] = (yield* buildScenario(context, scenario)).targets
+    const [name = '', ...files] = [neighbor.path, ...paths].map(snapshot.nameOf).map(titleOfTarget)
+    const placed = query.type === 'list' ? `${name} in namespace ${namespace}` : name
+    const title = [...(unplaced.includes(neighbor) ? [] : [row.name]), placed, ...files].reduce(extendRowName)
+    return release && fitsBeside(release, targets) ? [{ type, title, scenario }] : []
   }
   return yield* concatTask(others, function* (neighbor) {
+    const namespaces = listNamespaces(neighbor)
+    if (namespaces.length === 0) return []
     const files = hasNoWorkloads(neighbor) || configured ? yield* listValuesOfRelease(neighbor, snapshot) : []
-    const valuesFiles = [...(maySelectAnEnd(neighbor, row, context) ? [[]] : []), ...files.map(({ path }) => [path])]
-    return valuesFiles.flatMap(paths =>
-      listNamespaces(neighbor).map(
-        namespace =>
-          function* () {
-            const added: ReleaseId = { ...identifyRelease(neighbor), namespace, ...toValuesOf(paths) }
-            const scenario = varyRow(context, row, { type: 'add', added })
-            const [release] = (yield* buildScenario(context, scenario)).targets
-            const title = [neighbor.path, ...paths]
-              .map(snapshot.nameOf)
-              .map(titleOfTarget)
-              .reduce(extendRowName, row.name)
-            return release && fitsBeside(release, targets) ? [{ type, title, scenario }] : []
-          },
-      ),
-    )
+    const valuesFiles = [...(maySelectAnEnd(neighbor, labels()) ? [[]] : []), ...files.map(({ path }) => [path])]
+    return valuesFiles.flatMap(paths => namespaces.map(namespace => () => listIn(namespace, neighbor, paths)))
   })
 }
 
@@ -89,8 +94,7 @@ function* renderOtherCharts<T>({ snapshot, selection, query, options }: QueryCon
 }
 
 /** Most charts only have policies for their own pods, and these need not be tried. */
-function maySelectAnEnd<T>(release: ChartTarget, { cluster }: Row<T>, { query }: QueryContext<T>): boolean {
-  const labels = query.participants.flatMap(end => describeEnd(end, cluster.targets).labels)
+function maySelectAnEnd(release: ChartTarget, labels: readonly Labels[]): boolean {
   return listNetworkPolicies(release).some(
     policy =>
       findDeployedNamespace(policy, release) === ANYWHERE &&

@@ -10,7 +10,7 @@ import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { completedTask, concatTask, type Task } from '../../../base/task.ts'
 import { CONFIG_FILE } from '../../../config/config.ts'
 import type { Scenario } from '../../targets/scenario.ts'
-import { isAccessQuery, type QueryContext, type SnapshotQuery } from '../context.ts'
+import { hasSameOutcome, isAccessQuery, type QueryContext, type SnapshotQuery } from '../context.ts'
 import type { Row } from '../rows.ts'
 import { buildScenario } from './build.ts'
 
@@ -111,7 +111,7 @@ export function* runTrials<T>(
     const agreeing: TriedScenario<T>[] = []
     for (const named of yield* trial()) {
       const result = yield* context.ask(yield* buildScenario(context, named.scenario))
-      const effect = chooseEffect(EFFECTS[named.type], result.value, known, context.query)
+      const effect = yield* chooseEffect(EFFECTS[named.type], result.value, known, context.query)
       if (effect) return [{ ...named, ...result, effect }]
       // A guess that could not be applied leaves the row as it was.
       if (result.cluster !== named.original?.cluster) agreeing.push({ ...named, ...result, effect })
@@ -121,9 +121,13 @@ export function* runTrials<T>(
   return { tried, untried: Math.max(trials.length - INPUT_LIMITS.scenarios, 0) }
 }
 
-function chooseEffect<T>(effects: Effects, value: T, known: readonly T[], query: SnapshotQuery<T>): Effect | undefined {
-  const isSame = (query.type === 'list' && query.hasSameOutcome) || query.isSame
-  if (known.some(each => isSame(each, value))) return undefined
+function* chooseEffect<T>(
+  effects: Effects,
+  value: T,
+  known: readonly T[],
+  query: SnapshotQuery<T>,
+): Task<Effect | undefined> {
+  for (const each of known) if (yield* hasSameOutcome(query, each, value)) return undefined
   if (!isAccessQuery(query)) return effects.afterTick
   const word = query.verdictWordOf(value)
   // For a path to cluster-admin, "depends" is a possible path, which the list of all paths also shows.

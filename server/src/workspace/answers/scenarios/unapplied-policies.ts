@@ -9,7 +9,7 @@ import { type Participant, toPodsParticipant } from '../../../analyzers/contract
 import { canIsolate, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { titleOfTarget } from '../../../api/answer-notes.ts'
 import type { Remedy } from '../../../api/explanation.ts'
-import type { Connection } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
 import { isBuildError } from '../../../cluster/gap.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -29,7 +29,9 @@ import { inOtherNamespace } from '../../target-selection/releases.ts'
 import { findBuildErrors } from '../../target-selection/relevance.ts'
 import { readObjectName } from '../../targets/resource.ts'
 import { isEnabled, type Target } from '../../targets/target.ts'
-import { type QueryContext, readConnection } from '../context.ts'
+import { isAboutConnections, isAccessQuery, type QueryContext, readConnection } from '../context.ts'
+import { listEnds } from '../ends.ts'
+import { chooseShownRow } from '../evaluate-rows.ts'
 import { type Condition, isDefinite, type Row } from '../rows.ts'
 import { identifyTarget, varyRow } from './build.ts'
 import { createRemedy, NAME_BOTH_ENDS, runTrials, toTrial } from './trials.ts'
@@ -50,52 +52,75 @@ export function* withUnappliedPolicies<T>(
   allRows: readonly Row<T>[],
 ): Task<readonly Row<T>[]> {
   const { selection, query } = context
-  if (query.type !== 'connection' || selection.isEmpty || selection.selected.length > 0) return rows
-  const hasTick = rows.every(row => isDefinite(row) && query.isAllowed(row.value))
-  const [first] = rows as [Row<T>]
-  if (!hasTick || query.isFinal(first.value)) return rows
-
-  const ends = listEnds(query.request, first, context)
-  const openEnds = ends.filter(end => !allRows.some(row => isIsolatedIn(row, end, context)))
+  if (!isAboutConnections(query) || selection.isEmpty || selection.selected.length > 0) return rows
+  const openEnds = isAccessQuery(query) ? listOpenEnds(context, rows, allRows) : listOpenWorkloads(context, rows)
   const condition = openEnds.length > 0 ? yield* findCondition(openEnds, context) : undefined
   return condition ? rows.map(row => ({ ...row, conditions: [condition] })) : rows
+}
+
+function listOpenEnds<T>(context: QueryContext<T>, rows: readonly Row<T>[], allRows: readonly Row<T>[]): PlacedEnd[] {
+  const { query } = context
+  const [first] = rows as [Row<T>]
+  if (query.type !== 'connection' || query.isFinal(first.value)) return []
+  if (!rows.every(row => isDefinite(row) && query.isAllowed(row.value))) return []
+  const hosts = readConnection(query, first.value)?.hosts ?? []
+  const { from, to } = query.request
+  return [['ingress', to] as const, ['egress', from] as const]
+    .flatMap(([direction, end]) => (isPodsEnd(end) ? placeEnd(toPodsParticipant(end), direction, first, context) : []))
+    .filter(({ participant }) => !hosts.includes(participant.name ?? ''))
+    .filter(end => !allRows.some(row => isIsolatedIn(row, end, context)))
+}
+
+/** Lists the workloads of a list that no policy of its row isolates, once for each such direction. */
+function listOpenWorkloads<T>(context: QueryContext<T>, rows: readonly Row<T>[]): PlacedEnd[] {
+  if (!rows.every(isDefinite) || context.scenarios.size > 0) return []
+  const shown = chooseShownRow(rows, context)
+  const { targets } = shown.cluster
+  const policies = groupBy(targets.flatMap(listNetworkPolicies), policy => readObjectName(policy).namespace)
+  const isIsolated = ({ namespaces, direction, labels }: PlacedEnd) =>
+    namespaces.some(name => policies.get(name)?.some(policy => canIsolate(policy, direction, labels)))
+  return listEnds(context.query, targets)
+    .filter(({ name }) => name !== undefined)
+    .flatMap(end => (['ingress', 'egress'] as const).map(direction => placeEnd(end, direction, shown, context)))
+    .filter(end => !isIsolated(end))
 }
 
 /** Describes the policy that is most likely meant for one of the ends, or else a chart whose policies fail to render. */
 function* findCondition<T>(ends: readonly PlacedEnd[], context: QueryContext<T>): Task<Condition | undefined> {
   const targets = yield* listUnplacedTargets(context)
-  const pairs = ends.flatMap(end => targets.map(target => ({ end, target })))
-  const ofPolicies = pairs
-    .flatMap(pair => listNetworkPolicies(pair.target).map(policy => ({ ...pair, policy })))
-    .filter(({ policy, target, end }) => isUnapplied(policy, target, end, context))
+  const policies = targets
+    .flatMap(target => listNetworkPolicies(target).map(policy => ({ target, policy })))
     .toSorted((a, b) => Number(requiresLabel(b.policy)) - Number(requiresLabel(a.policy)))
-    .map(({ policy, target, end }) => ({ target, end, condition: describePolicy(policy, target, end, context) }))
-  const ofFailures = pairs.map(pair => ({ ...pair, condition: describeFailedPolicies(pair.target) }))
-  for (const { target, end, condition } of [...ofPolicies, ...ofFailures])
-    if (condition && !(yield* isIsolatedWhenTried(target, end, context))) return condition
+  const guessedEnds = ends.filter(({ isNamespaceGuessed }) => isNamespaceGuessed)
+  for (const { target, policy } of policies) {
+    // A list has thousands of ends, and most policies name their namespace.
+    for (const end of findDeployedNamespace(policy, target) === ANYWHERE ? ends : guessedEnds)
+      if (isUnapplied(policy, target, end, context) && !(yield* isIsolatedWhenTried(target, end, context)))
+        return describePolicy(policy, target, end, context)
+    yield
+  }
+  for (const target of targets) {
+    const condition = describeFailedPolicies(target)
+    for (const end of condition ? ends : []) if (!(yield* isIsolatedWhenTried(target, end, context))) return condition
+  }
   return undefined
 }
 
-/** Lists the ends of a connection that are pods in this row. */
-function listEnds<T>(
-  { from, to }: Connection,
-  { cluster, value }: Row<T>,
+function placeEnd<T>(
+  participant: Participant,
+  direction: PlacedEnd['direction'],
+  { cluster }: Row<T>,
   { query, options }: QueryContext<T>,
-): PlacedEnd[] {
-  const hosts = readConnection(query, value)?.hosts ?? []
-  return [['ingress', to] as const, ['egress', from] as const].flatMap(([direction, end]) => {
-    const participant = isPodsEnd(end) ? toPodsParticipant(end) : undefined
-    if (!participant || hosts.includes(participant.name ?? '')) return []
-    const pods = describeEnd(participant, cluster.targets)
-    const { namespace } = participant
-    // Answers and the editor's lists write default/db for a chart without a namespace, and users copy that.
-    const isUnnamed = (target: Target) =>
-      namespace === undefined || (namespace === 'default' && isChart(target) && !query.isObserved)
-    const isNamespaceGuessed =
-      options.namespace === undefined &&
-      pods.targets.some(target => isUnnamed(target) && !hasInWrittenNamespace(target, participant))
-    return { ...pods, participant, direction, cluster, isNamespaceGuessed }
-  })
+): PlacedEnd {
+  const pods = describeEnd(participant, cluster.targets)
+  const { namespace } = participant
+  // Answers and the editor's lists write default/db for a chart without a namespace, and users copy that.
+  const isUnnamed = (target: Target) =>
+    namespace === undefined || (namespace === 'default' && isChart(target) && !query.isObserved)
+  const isNamespaceGuessed =
+    options.namespace === undefined &&
+    pods.targets.some(target => isUnnamed(target) && !hasInWrittenNamespace(target, participant))
+  return { ...pods, participant, direction, cluster, isNamespaceGuessed }
 }
 
 const isIsolatedIn = <T>({ values }: Pick<Row<T>, 'values'>, { direction }: PlacedEnd, { query }: QueryContext<T>) =>
