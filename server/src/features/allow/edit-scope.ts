@@ -29,6 +29,7 @@ import { hasParticipant, mayHaveParticipant } from '../../workspace/target-selec
 import { toResource } from '../../workspace/targets/resource.ts'
 import { withGuesses } from '../../workspace/targets/scenario.ts'
 import type { Target } from '../../workspace/targets/target.ts'
+import { isEntryPoint } from '../../workspace/targets/target.ts'
 import {
   askForDenial,
   createDenialQuery,
@@ -215,7 +216,13 @@ export function* findDenyingInstallations(
     }
     return []
   }
-  const denying = yield* flatMapTask(selection.likeliest, cluster => describe(cluster))
+  const [first] = selection.likeliest as [JoinedTargets]
+  // A row that only lacks a target of the first one would get a second rule for what that target allows.
+  const isPartOfFirst = (cluster: JoinedTargets) =>
+    cluster !== first &&
+    !context.scenarios.get(cluster)?.isAdded &&
+    cluster.targets.every(target => first.targets.includes(target) && !isEntryPoint(target))
+  const denying = yield* flatMapTask(selection.likeliest, cluster => (isPartOfFirst(cluster) ? [] : describe(cluster)))
   const triesToggles = denying.length === 0 && findQuestionAnalyzer(question).id === 'network-policy'
   const copies = triesToggles ? yield* concatTask(selection.likeliest, describeWithToggle) : denying
   // Rows that share the target at fault need only one edit.
