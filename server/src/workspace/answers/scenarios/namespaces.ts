@@ -24,7 +24,6 @@ import { isEnabled, type Target } from '../../targets/target.ts'
 import { isAccessQuery, type QueryContext, toSelectionQuery } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
 import type { Row } from '../rows.ts'
-import { isAddOnNamespace, isAddOnOf } from '../telling-names.ts'
 import { toScenario } from './build.ts'
 import { extendRowName, type NamedScenario, type Trial } from './trials.ts'
 
@@ -86,10 +85,8 @@ function* listPlacementsByPolicies<T>(
     const namesakes = candidates.filter(namespace => isNamedAfter(end, namespace))
     if (namesakes.length > 0) return namesakes
     const expected = isAllowed ? [] : listExpectedNamespaces(end, sources)
-    return candidates.filter(
-      namespace =>
-        !isAddOnNamespace(namespace) || isAddOnOf(end.release.chart.name, namespace) || expected.includes(namespace),
-    )
+    // Kubernetes reserves the prefix kube- for its own namespaces.
+    return candidates.filter(namespace => !namespace.startsWith('kube-') || expected.includes(namespace))
   }
   // A rule admits another namespace for one end, and not for both.
   const listSharedPlaces = (end: MovableEnd) =>
