@@ -1,13 +1,17 @@
 /** Renders a chart with several of its values files, such as one that enables a policy and one that has its rules. */
 
+import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { shortenList } from '../../../base/wording.ts'
+import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { deref, type Field, fieldsOf } from '../../../yaml/fields.ts'
 import { parseStream } from '../../../yaml/parse/stream.ts'
 import { flattenTree } from '../../../yaml/same-content.ts'
+import { listKeysOfPolicies } from '../../charts/template-kinds.ts'
+import { relativePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { QueryContext } from '../context.ts'
 import type { Row } from '../rows.ts'
@@ -18,7 +22,7 @@ export function* guessValuesSets<T>(context: QueryContext<T>, rows: readonly Row
   const byRelease = groupBy(yield* listVariantsOfRows(context.snapshot, rows), ({ target }) => target)
   return [...byRelease.values()]
     .flatMap(variants => [...groupBy(variants, ({ chart }) => chart).values()])
-    .flatMap(listValuesSets)
+    .flatMap(variants => [...listValuesSets(variants), ...listOverCommonFiles(variants)])
     .map(set => () => {
       const names = set.map(variant => nameValuesFile(variant, context.snapshot))
       return listWithValues(context, rows, [set], shortenList(names, { most: DISPLAY_LIMITS.names }).join(' + '))
@@ -30,21 +34,39 @@ function listValuesSets(variants: readonly Variant[]): ValuesSet[] {
   const remaining = new Set(variants.length > 1 ? variants : [])
   const sets: ValuesSet[] = []
   for (const first of remaining) {
+    const policyKeys = listKeysOfPolicies(first.chart, POLICY_KINDS)
+    const isAboutPolicies = ([path]: Setting) => policyKeys.includes(path.split('\0')[1] ?? '')
     const settings = new Map(readSettings(first.file))
-    const set: ValuesSet = [first, ...variants.filter(({ file }) => tryToAdd(settings, readSettings(file)))]
+    const fits = ({ file }: Variant) => tryToAdd(settings, readSettings(file), isAboutPolicies)
+    const set: ValuesSet = [first, ...variants.filter(fits)]
     for (const variant of set) remaining.delete(variant)
     if (set.length > 1) sets.push(set)
   }
   return sets
 }
 
+const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS]
+
+const COMMON_FILE = /(?<![a-z])(?:common|base|shared|global|defaults?)(?![a-z])/i
+
+/** A file that is called common is there to be overridden. */
+function listOverCommonFiles(variants: readonly Variant[]): ValuesSet[] {
+  const isCommon = ({ chart, file }: Variant) => COMMON_FILE.test(relativePath(chart.folder, file.path))
+  const [first, ...others] = variants.filter(isCommon)
+  return first ? variants.filter(variant => !isCommon(variant)).map(variant => [first, ...others, variant]) : []
+}
+
 /** A serialized value, and its path. */
 type Setting = [path: string, value: string]
 
-/** A file has to add a value. Two files that disagree about one are usually for two environments. */
-function tryToAdd(settings: Map<string, string>, added: readonly Setting[]): boolean {
+/** A file has to add a value. Two files that disagree about one that a policy reads are usually for two environments. */
+function tryToAdd(
+  settings: Map<string, string>,
+  added: readonly Setting[],
+  isAboutPolicies: (setting: Setting) => boolean,
+): boolean {
   const fits =
-    added.every(([path, value]) => (settings.get(path) ?? value) === value) &&
+    added.filter(isAboutPolicies).every(([path, value]) => (settings.get(path) ?? value) === value) &&
     added.some(([path]) => !settings.has(path))
   if (fits) for (const [path, value] of added) settings.set(path, value)
   return fits
