@@ -84,6 +84,8 @@ export interface ManifestIndex {
   isFromLiveCluster: boolean
   /** Searches all files, of which this cluster can be a part. Only set for an answer. */
   isInFiles?: FileSearch | undefined
+  /** Whether the files show that two objects are installed together. Default: they are. */
+  areTied?: ((a: KubernetesObject, b: KubernetesObject) => boolean) | undefined
   /** Lists the YAML files, scripts and Terraform files of the repository that can describe this cluster. Each is read on demand. */
   listTexts?: (() => readonly NamedText[]) | undefined
   /** The Namespaces in the files, by name. */

@@ -1,5 +1,6 @@
 /** Searches all files for an object that one installation lacks, so that an answer does not say that no file has it. */
 
+import type { AreTogether } from '../../analyzers/contract/context.ts'
 import { isScriptFileName, isTerraformFile, isYamlFileName, toTypedPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
@@ -13,6 +14,7 @@ import type { SourceFile } from '../files/source-file.ts'
 import { isBindingObject, readDeclaredParticipants } from '../snapshot/declared-participants.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { ANYWHERE, canBeSameNamespace } from '../target-selection/contents.ts'
+import { createObjectTieTest } from '../target-selection/ties.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { listPassedTexts } from './passed-texts.ts'
 
@@ -20,10 +22,12 @@ import { listPassedTexts } from './passed-texts.ts'
 export interface FileLookups {
   isInFiles: FileSearch
   listTexts(): readonly NamedText[]
+  areTied?: AreTogether
 }
 
 export const createFileLookups = (snapshot: Snapshot): FileLookups => ({
   isInFiles: createFileSearch(snapshot),
+  areTied: snapshot.memo(createObjectTieTest),
   listTexts: once(() => snapshot.memo(listPassedTexts).filter(mayDescribeCluster)),
 })
 

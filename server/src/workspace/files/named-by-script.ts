@@ -4,7 +4,7 @@ import { isInstallerFileName, isKustomization, isYamlFileName, toTypedPath } fro
 import { memoizeByObject } from '../../base/memoize.ts'
 import { resolvePath } from './paths.ts'
 import type { SourceFile } from './source-file.ts'
-import type { WorkTree } from './work-tree.ts'
+import type { WorkTree, WorkTreeSettings } from './work-tree.ts'
 
 /** Pipelines and task runners keep their commands in such fields. */
 const COMMAND_FIELD = /^[ -]*(?:run|\w*script|cmds?|commands?|bash|shell):/m
@@ -16,11 +16,26 @@ const isScript = (file: SourceFile): boolean =>
 
 const listScripts = memoizeByObject((workTree: WorkTree) => workTree.scan().files.filter(isScript))
 
+interface FilesInWorkTree {
+  files: ReadonlyMap<string, SourceFile>
+  settings: WorkTreeSettings
+}
+
+/** Lists the scripts of a snapshot's repository. Use it with `snapshot.memo`. */
+export function listScriptsAround({ files, settings }: FilesInWorkTree): SourceFile[] {
+  const [firstUri = ''] = files.keys()
+  return (settings.findWorkTree?.(firstUri)?.scan().files ?? [...files.values()]).filter(isScript)
+}
+
+/** Returns the path from the root of the repository, by which a script names a file. */
+export const nameInWorkTree = (path: string, { settings }: FilesInWorkTree): string =>
+  settings.findWorkTree?.(path)?.nameOf(path) ?? path
+
 /** Lists the lines that name a path of the work tree. A word does not count if it names another file that exists. */
-export function listScriptLinesNaming(name: string, workTree: WorkTree): string[] {
+export function listScriptLinesNaming(name: string, workTree: WorkTree, scripts = listScripts(workTree)): string[] {
   const steps = name.split('/')
   const lastStep = steps.at(-1) ?? ''
-  return listScripts(workTree).flatMap(script => {
+  return scripts.flatMap(script => {
     const namesOtherFile = (word: string) =>
       [resolvePath(script.path, `../${word}`), resolvePath(word)].some(
         path => path !== name && ['file', 'folder'].includes(workTree.lookUp(path) ?? ''),
@@ -42,7 +57,7 @@ function listPathWords(line: string): string[] {
 }
 
 /** A script can run in any folder, so only the steps after its last variable or ".." count. */
-function canMeanPath(word: string, steps: readonly string[]): boolean {
+export function canMeanPath(word: string, steps: readonly string[]): boolean {
   const written = word.split('/')
   const known = written.slice(written.findLastIndex(step => /^\.{0,2}$|[$(){}%*]/.test(step)) + 1)
   return known.length > 0 && known.join('/') === steps.slice(-known.length).join('/')

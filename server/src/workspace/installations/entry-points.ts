@@ -1,6 +1,7 @@
 /** Finds the root Flux and Argo CD objects, and creates a target for each cluster that they deploy to. */
 
 import type { TargetDefinition } from '../../api/target.ts'
+import { folderOfPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
@@ -17,7 +18,7 @@ import { createKustomizeBuilder } from '../kustomize/build.ts'
 import { embeddedInFiles, type Project, toLiteralProject } from '../project/project.ts'
 import { identifyInCluster } from '../targets/conflicts.ts'
 import { listReleases, type Resource, withRoot } from '../targets/resource.ts'
-import type { Target } from '../targets/target.ts'
+import type { FluxRoot, Target } from '../targets/target.ts'
 import { type Application, asReadable } from './application.ts'
 import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
@@ -238,10 +239,23 @@ function* toTargets(
     return reuse(`cluster ${name}`, [...inputs, isDisabled, isCluster], (): Target => {
       const target = joinParts(name, parts, namespace)
       const clusterSelector = findSelectorOfParts(parts)
-      return { ...target, isDisabled, isCluster, clusterSelector, embedded: embeddedInFiles(target.files, project) }
+      const roots = isCluster || !entries.every(({ isFlux }) => isFlux) ? undefined : entries.map(toFluxRoot)
+      return {
+        ...target,
+        isDisabled,
+        isCluster,
+        roots,
+        clusterSelector,
+        embedded: embeddedInFiles(target.files, project),
+      }
     })
   })
 }
+
+const toFluxRoot = ({ path, start, reached }: Entry): FluxRoot => ({
+  folder: start.files.includes(path) ? folderOfPath(path) : path,
+  files: new Set([...start.files, ...reached]),
+})
 
 /**
  * Merges the objects of a cluster's Flux or Argo CD applications into one target. A part without an application holds

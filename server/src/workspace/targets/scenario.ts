@@ -20,7 +20,8 @@ export type Guess =
   /** Optional parts are applied. */
   | { type: 'enable'; parts: readonly string[] }
   | { type: 'add'; added: TargetId }
-  | { type: 'omit'; target: string }
+  /** With `root`, only the Flux roots in that folder are left out. */
+  | { type: 'omit'; target: string; root?: string | undefined }
 
 export type TargetId = { source: Exclude<Target['source'], 'chart'>; path: string } | ReleaseId
 

@@ -13,6 +13,8 @@ export interface NamedReach {
   /** The name of the installation: "overlays/prod". */
   name: string
   reach: ProbedReach
+  /** True if what else it allows is not listed. */
+  onlyDenies?: boolean
 }
 
 export interface Comparison {

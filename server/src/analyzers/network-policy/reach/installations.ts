@@ -22,7 +22,13 @@ export function withOtherInstallations({ name, reach: shown }: NamedReach, other
   const { probe, ...reach } = shown
   const compared = others.filter(installation => installation.reach.inScope > 0)
   if (compared.length === 0) return reach
-  const differences = { ...markDeniedConnections(shown, compared), ...listAllowedElsewhere(shown, compared) }
+  const differences = {
+    ...markDeniedConnections(shown, compared),
+    ...listAllowedElsewhere(
+      shown,
+      compared.filter(({ onlyDenies }) => !onlyDenies),
+    ),
+  }
   const isDifferent = Object.keys(differences).length > 0
   const notes = describeUncompared(reach, compared)
   if (!isDifferent && notes.length === 0) return reach
@@ -36,6 +42,9 @@ export function withOtherInstallations({ name, reach: shown }: NamedReach, other
     notes: [...reach.notes, ...notes],
   }
 }
+
+export const deniesConnection = (shown: NamedReach['reach'], reach: NamedReach['reach']): boolean =>
+  reach.inScope > 0 && markDeniedConnections(shown, [{ name: '', reach }]) !== undefined
 
 /** The shown list already counts the workloads that it leaves out. */
 function describeUncompared({ leftOut }: Reach, others: readonly NamedReach[]): string[] {

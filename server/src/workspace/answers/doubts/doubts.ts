@@ -30,7 +30,9 @@ function* listConditions<T>(context: QueryContext<T>, row: Row<T>): Task<readonl
   const [rejection] = yield* findRejectedBuilds(context, row)
   if (rejection)
     return [...row.conditions.filter(({ holdsIf }) => holdsIf), { ...rejection, keepsVerdict: hasVerdict(row) }]
-  if (!isDefinite(row)) return row.conditions
+  // A list has no verdict that a first doubt would qualify, and Cilium's mode concerns all its entries.
+  if (!isDefinite(row))
+    return [...row.conditions, ...(context.query.type === 'list' ? yield* findCiliumModes(context, row) : [])]
   for (const findDoubts of [findCiliumModes, ...(context.selection.selected.length > 0 ? [] : OF_UNSELECTED_ROWS)]) {
     const conditions = yield* findDoubts(context, row)
     if (conditions.length > 0) return conditions

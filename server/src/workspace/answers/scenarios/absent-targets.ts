@@ -1,77 +1,104 @@
-/** Leaves out a target without an end: a chart whose policy is for its own pods, or a kustomization that may be retired. */
+/** Leaves out what only a guess has joined to the pods: a chart whose policy is for its own pods, or a folder that nothing ties to them. */
 
 import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { titleOfTarget } from '../../../api/answer-notes.ts'
-import type { Task } from '../../../base/task.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { memoize } from '../../../base/memoize.ts'
+import { completedTask } from '../../../base/task.ts'
+import { shortenList } from '../../../base/wording.ts'
 import { isChart } from '../../charts/chart-target.ts'
-import { listDeclaredParticipants } from '../../snapshot/declared-participants.ts'
+import { resolvePath } from '../../files/paths.ts'
 import { ANYWHERE, findDeployedNamespace } from '../../target-selection/contents.ts'
-import { listNetworkPolicies, selectsPodsOf } from '../../target-selection/policies.ts'
+import { listNetworkPolicies, listPods, selectsPodsOf } from '../../target-selection/policies.ts'
+import { createTieTest, type Folder, listFoldersOf } from '../../target-selection/ties.ts'
 import { without } from '../../targets/group.ts'
+import type { Guess } from '../../targets/scenario.ts'
 import type { Target } from '../../targets/target.ts'
-import type { QueryContext } from '../context.ts'
+import { isAccessQuery, type QueryContext } from '../context.ts'
 import { listEndsIn } from '../ends.ts'
-import { findSourcePaths } from '../origins.ts'
 import type { Row } from '../rows.ts'
-import { buildScenario, varyRow } from './build.ts'
-import { extendRowName, runTrials, type Trial, toTrial } from './trials.ts'
+import { varyRow } from './build.ts'
+import { extendRowName, type NamedScenario, type Trial, toTrial } from './trials.ts'
 
-export function guessAbsentTargets<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
-  const { snapshot, query, ask } = context
-  const { targets } = row.cluster
-  if (targets.length < 2) return []
-  if (query.type !== 'connection') return guessAbsentFromList(context, row)
-  const hasEnd = (target: Target) => listEndsIn(target, query.participants).length > 0
-  const mayBeAbsent = (target: Target) =>
-    target.source === 'kustomization' ? query.isAllowed(row.value) : isForItsOwnPods(target) && targets.some(hasEnd)
-  const nameOf = ({ path }: Target) => titleOfTarget(snapshot.nameOf(path))
-  return targets
-    .filter(target => !hasEnd(target) && mayBeAbsent(target))
-    .map(
-      absent =>
-        function* () {
-          const others = without(targets, [absent])
-          const scenario = varyRow(context, row, { type: 'omit', target: absent.path })
-          const cluster = yield* buildScenario(context, scenario)
-          const { value } = yield* ask(cluster)
-          // A baseline in one folder and its exceptions in another belong together. So an end's own policy must deny it.
-          const denyingPaths = findSourcePaths(query.isolatingPolicies(value), cluster)
-          const isSelfContained =
-            query.isAllowed(value) || others.some(target => hasEnd(target) && denyingPaths.includes(target.path))
-          const isConfigured = !isChart(absent) && snapshot.settings.only === 'configured'
-          if (!isSelfContained || isConfigured) return [{ type: 'not installed', title: nameOf(absent), scenario }]
-          const title = `${others.map(nameOf).reduce(extendRowName)}, without ${nameOf(absent)}`
-          return [{ type: 'absent target', title, scenario }]
-        },
-    )
-}
+export const guessAbsentTargets = <T>(context: QueryContext<T>, row: Row<T>): Trial[] => [
+  ...guessAbsentCharts(context, row),
+  ...guessAbsentFolders(context, row),
+]
 
-/** A list has all workloads, so it leaves out each chart whose policies may be for the pods of another target. */
-function guessAbsentFromList<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
-  const { targets } = row.cluster
-  return targets
-    .filter(target => isChart(target) && !target.hasOwnNamespace && selectsPodsOf(target, without(targets, [target])))
-    .map(({ path }) => {
-      const title = `${row.name}, without ${titleOfTarget(context.snapshot.nameOf(path))}`
-      return toTrial({ type: 'absent target', title, scenario: varyRow(context, row, { type: 'omit', target: path }) })
-    })
-}
-
-/** Returns a note such as "Without exceptions: denied" for a kustomization that belongs to the row, and that alone allows the connection. */
-export function* describeNeededTargets<T>(context: QueryContext<T>, row: Row<T>): Task<string[]> {
+function guessAbsentCharts<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
   const { query } = context
-  const { tried } = yield* runTrials(context, [row.value], guessAbsentTargets(context, row))
-  return tried.flatMap(({ effect, title, value }) =>
-    effect === 'note' && query.type === 'connection' ? `Without ${title}: ${query.verdictWordOf(value)}` : [],
-  )
+  const { targets } = row.cluster
+  const hasEnd = (target: Target) => listEndsIn(target, query.participants).length > 0
+  // A list has all workloads, so it leaves out each chart whose policies select the pods of another target.
+  const mayBeAbsent = (chart: Target) =>
+    query.type === 'list'
+      ? selectsPodsOf(chart, without(targets, [chart]))
+      : !hasEnd(chart) && isForItsOwnPods(chart) && targets.some(hasEnd)
+  return targets
+    .filter(target => isChart(target) && !target.hasOwnNamespace && mayBeAbsent(target))
+    .map(({ path }) => toTrial(leaveOut(context, row, path, [{ type: 'omit', target: path }])))
 }
 
-function isForItsOwnPods(target: Target): boolean {
-  if (!isChart(target) || target.hasOwnNamespace) return false
-  const ownLabels = listDeclaredParticipants(target).flatMap(({ labels }) => (labels ? [labels] : []))
-  return listNetworkPolicies(target).some(
+/** A denial is not varied, because a policy that is installed by hand is more common than a retired one. */
+function guessAbsentFolders<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
+  const { snapshot, query } = context
+  if (snapshot.settings.only !== undefined || (isAccessQuery(query) && !query.isAllowed(row.value))) return []
+  const folders = row.cluster.targets.flatMap(target => {
+    const ofTarget = listFoldersOf(target)
+    return ofTarget.length > 0 ? ofTarget : { path: target.path, target, files: target.files }
+  })
+  if (folders.length < 2) return []
+  const areTied = snapshot.memo(createTieTest)
+  const contents = memoize(toTargetOfFolder)
+  const hasEnd = (folder: Folder) => listEndsIn(contents(folder), query.participants).length > 0
+  const hasPolicies = (folder: Folder) => listNetworkPolicies(contents(folder)).length > 0
+  const withPolicies = folders.filter(folder => listFoldersOf(folder.target).includes(folder) && hasPolicies(folder))
+  return withPolicies.flatMap(folder => {
+    const ofEnds = folders.filter(each =>
+      query.type === 'list' ? each !== folder && selectsPodsOf(contents(folder), [contents(each)]) : hasEnd(each),
+    )
+    if (ofEnds.length === 0 || ofEnds.includes(folder)) return []
+    // The ties are only read within the cap, because that searches the scripts.
+    return () => {
+      const isTiedToEnds = (each: Folder) => ofEnds[query.type === 'list' ? 'every' : 'some'](end => areTied(each, end))
+      if (isTiedToEnds(folder)) return completedTask([])
+      // A baseline and its exceptions can be tied to each other.
+      const absent = withPolicies.filter(each => areTied(folder, each) && !isTiedToEnds(each))
+      const scenario = leaveOut(context, row, folder.path, absent.map(toOmission))
+      return completedTask([{ ...scenario, type: 'absent folder' }])
+    }
+  })
+}
+
+const toTargetOfFolder = ({ target, files }: Folder): Target =>
+  target.roots
+    ? {
+        ...target,
+        embedded: [],
+        resources: target.resources.filter(({ object }) => files.has(resolvePath(object.uri))),
+      }
+    : target
+
+const toOmission = ({ target, path }: Folder): Guess => ({
+  type: 'omit',
+  target: target.path,
+  root: target.roots && path,
+})
+
+function leaveOut<T>(context: QueryContext<T>, row: Row<T>, path: string, guesses: readonly Guess[]): NamedScenario {
+  const nameOf = (each: string) => titleOfTarget(context.snapshot.nameOf(each))
+  const isOmitted = (target: Target) =>
+    guesses.some(guess => guess.type === 'omit' && guess.target === target.path && guess.root === undefined)
+  const names = row.cluster.targets.filter(target => !isOmitted(target)).map(target => nameOf(target.path))
+  const title = `${shortenList(names, { most: DISPLAY_LIMITS.names }).reduce(extendRowName)}, without ${nameOf(path)}`
+  return { type: 'absent target', title, scenario: varyRow(context, row, ...guesses) }
+}
+
+function isForItsOwnPods(chart: Target): boolean {
+  const ownLabels = listPods([chart]).flatMap(({ labels }) => (labels ? [labels] : []))
+  return listNetworkPolicies(chart).some(
     policy =>
-      findDeployedNamespace(policy, target) === ANYWHERE &&
+      findDeployedNamespace(policy, chart) === ANYWHERE &&
       requiresLabel(policy) &&
       ownLabels.some(labels => canSelectLabels(policy, labels)),
   )

@@ -3,9 +3,11 @@
 import { completedTask, concatTask, type Task } from '../../../base/task.ts'
 import { type ChartTarget, isChart, toReleaseOptions, withValuesFiles } from '../../charts/chart-target.ts'
 import { installedChartOf, installRelease } from '../../charts/install.ts'
+import { resolvePath } from '../../files/paths.ts'
 import { type Snapshot, withDiscoveredTargets } from '../../snapshot/snapshot.ts'
 import { addTarget, type JoinedTargets, joinTargets } from '../../target-selection/joined-targets.ts'
 import { renderAgain } from '../../target-selection/rendered-charts.ts'
+import { type Folder, listFoldersOf } from '../../target-selection/ties.ts'
 import type { Resource } from '../../targets/resource.ts'
 import { type Guess, type ReleaseId, type Scenario, type TargetId, withGuesses } from '../../targets/scenario.ts'
 import { isEnabled, standsAlone, type Target } from '../../targets/target.ts'
@@ -98,8 +100,17 @@ function* applyGuess<T>(context: QueryContext<T>, cluster: JoinedTargets, guess:
     case 'add':
       return (yield* findTarget(context, guess.added)).reduce((sum, added) => addTarget(snapshot, sum, added), cluster)
     case 'omit':
-      return yield* replace(guess.target, () => completedTask([]))
+      return yield* replace(guess.target, target => completedTask(withoutRoot(target, guess.root)))
   }
+}
+
+function withoutRoot(target: Target, root: string | undefined): Target[] {
+  const kept = root === undefined ? [] : listFoldersOf(target).filter(({ path }) => path !== root)
+  const omitted = listFoldersOf(target).filter(({ path }) => path === root)
+  const isIn = (folders: readonly Folder[], { object }: Resource) =>
+    folders.some(({ files }) => files.has(resolvePath(object.uri)))
+  const resources = target.resources.filter(resource => isIn(kept, resource) || !isIn(omitted, resource))
+  return kept.length > 0 ? [{ ...target, resources }] : []
 }
 
 export function* listUnusedComponents(snapshot: Snapshot): Task<Target[]> {

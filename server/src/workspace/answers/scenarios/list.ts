@@ -4,6 +4,7 @@
  */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
+import { moveToFront } from '../../../base/move-to-front.ts'
 import type { Task } from '../../../base/task.ts'
 import type { JoinedTargets } from '../../target-selection/joined-targets.ts'
 import { isAboutConnections, isAccessQuery, isFinalValue, type QueryContext, type ScenarioRow } from '../context.ts'
@@ -15,7 +16,7 @@ import { guessLoneTargets } from './lone-targets.ts'
 import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets } from './omitted-targets.ts'
 import { guessOtherCharts } from './other-charts.ts'
-import { findScenarioRemedy, runTrials, type Trial, type TriedScenario } from './trials.ts'
+import { effectsOf, runTrials, type Trial, type TriedScenario } from './trials.ts'
 import { guessValuesFiles } from './values-files.ts'
 import { guessValuesSets } from './values-sets.ts'
 
@@ -49,7 +50,8 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   const rows = keepRowsWithFile(allRows, query.askingFile)
   if (!hasOneVerdict(context, rows)) return context
 
-  const known = rows.map(({ value }) => value)
+  const shown = chooseShownRow(rows, context)
+  const known = (query.type === 'list' ? moveToFront(rows, row => row === shown) : rows).map(({ value }) => value)
   const differing: TriedScenario<T>[] = []
   let isComplete = selection.isComplete
   for (const listTrials of lists) {
@@ -103,8 +105,9 @@ function addRows<T>(context: QueryContext<T>, tried: readonly TriedScenario<T>[]
   const rows = new Map<JoinedTargets, ScenarioRow>()
   for (const each of scenarios.filter(isListed)) {
     const { cluster, title: name, effect, original, scenario } = each
+    const { remedy, onlyDenies } = effectsOf(each)
     if (original) rows.set(original.cluster, { name: original.name })
-    rows.set(cluster, { name, isAdded: true, scenario, remedy: effect && findScenarioRemedy(each) })
+    rows.set(cluster, { name, isAdded: true, scenario, onlyDenies, remedy: effect && remedy })
   }
   // A list is for the default values. And one values file that allows a request does not lead several that deny it.
   const startsWithDefault = !isAccessQuery(query) || (!query.isAllowed(known) && agreeing.length > first.length)

@@ -39,6 +39,8 @@ interface Effects {
   afterCross?: Effect
   /** True if a scenario also counts when it has no verdict. */
   countsUnknown?: boolean
+  /** True if a list ignores what else it allows, so that no policy drops out. */
+  onlyDenies?: boolean
   remedy?: Remedy
 }
 
@@ -62,6 +64,11 @@ const LIST_TARGETS = createRemedy(
 const JOIN_TARGETS = createRemedy(
   'join-targets',
   `include them in one kustomization, or list what you do not install under "ignore" in ${CONFIG_FILE}`,
+)
+
+const TIE_FOLDERS = createRemedy(
+  'configure-targets',
+  `apply both folders with one kustomization or script, or list the one that you do not install under "ignore" in ${CONFIG_FILE}`,
 )
 
 /** A scenario comes first if it is more often right than the guess that it replaces. */
@@ -90,11 +97,12 @@ const EFFECTS = {
   'chart in the configured namespace': { afterTick: 'first row', afterCross: 'first row', remedy: LIST_TARGETS },
   'other target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
   'absent target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
+  'absent folder': { afterTick: 'last row', onlyDenies: true, remedy: TIE_FOLDERS },
   /** What the files turn off, test data, and what a selection leaves out. */
   'not installed': { afterTick: 'note', afterCross: 'note' },
 } as const satisfies Record<string, Effects>
 
-export const findScenarioRemedy = ({ type }: NamedScenario): Remedy | undefined => (EFFECTS[type] as Effects).remedy
+export const effectsOf = ({ type }: NamedScenario): Effects => EFFECTS[type]
 
 export interface TriedScenario<T> extends NamedScenario, Omit<Row<T>, 'name'> {
   /** Undefined if the scenario does not change the answer. */
@@ -128,6 +136,8 @@ function* chooseEffect<T>(
   query: SnapshotQuery<T>,
 ): Task<Effect | undefined> {
   for (const each of known) if (yield* hasSameOutcome(query, each, value)) return undefined
+  if (query.type === 'list' && effects.onlyDenies && query.deniesEntry)
+    return (yield* query.deniesEntry(known[0] as T, value)) ? effects.afterTick : undefined
   if (!isAccessQuery(query)) return effects.afterTick
   const word = query.verdictWordOf(value)
   // For a path to cluster-admin, "depends" is a possible path, which the list of all paths also shows.
