@@ -6,7 +6,7 @@ import type { SourceText } from '../../api/text.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
-import { isMarkedAsGenerated } from '../../features/allow/generated-files.ts'
+import { explainGenerated } from '../../features/allow/generated-files.ts'
 import { isRootCause } from '../../features/fix/fix-rounds.ts'
 import { type FixSettings, fixTexts, type RefusedFix } from '../../features/fix/fix-texts.ts'
 import { runUninterrupted } from '../../node/files/uninterrupted.ts'
@@ -61,8 +61,10 @@ export function checkGroup(
     unsafe,
     isShown: hasSeverityAtLeast(least),
     *findBrokenBuild(texts, earlierTexts) {
-      const uris = [...texts.keys()].filter(uri => isMarkedAsGenerated(uri, opened.snapshot))
-      if (uris.length > 0) return { uris, reason: 'the file says that it is generated' }
+      for (const uri of texts.keys()) {
+        const reason = explainGenerated(uri, opened.snapshot)
+        if (reason !== undefined) return { uris: [uri], reason }
+      }
       return yield* findBrokenBuild(texts, findDependents, earlierTexts)
     },
   }

@@ -4,8 +4,9 @@ import { isGoFile, isGoSource } from '../../base/file-names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { isIgnoredInRepository } from '../../workspace/dependents/configurations.ts'
-import { listScriptLinesNaming } from '../../workspace/files/named-by-script.ts'
+import { listScriptLinesNaming, listScriptsAround } from '../../workspace/files/named-by-script.ts'
 import { isInsideFolder, joinPath, listAncestorFolders, resolvePath } from '../../workspace/files/paths.ts'
+import { writesPath } from '../../workspace/files/script-commands.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findGeneratedRole, hasMarkersWithoutRole, looksGenerated } from '../markers/generated-roles.ts'
@@ -23,12 +24,25 @@ const HELM_SOURCE = /^# Source: (\S+\/templates\/\S+)/m
 /** The first line that is not a comment, "---" or empty. */
 const CONTENT_LINE = /^(?!---)[ \t]*[^#\s]/m
 
-/** Whether a file says that it is generated. Only the comments at its top are about the whole file. */
-export function isMarkedAsGenerated(uri: string, snapshot: Snapshot): boolean {
+/** Says how a file is known to be generated. Only the comments at its top are about the whole file. */
+export function explainGenerated(uri: string, snapshot: Snapshot): string | undefined {
   const text = snapshot.files.get(uri)?.text() ?? ''
-  return (
-    GENERATED_LINE.test(text) || GENERATED_COMMENT.test(readTopComments(text)) || isInGeneratedFolder(uri, snapshot)
-  )
+  if (GENERATED_LINE.test(text) || GENERATED_COMMENT.test(readTopComments(text)) || isInGeneratedFolder(uri, snapshot))
+    return 'the file says that it is generated'
+  const script = findWritingScript(uri, snapshot)
+  return script && `${script.path} generates the file`
+}
+
+export const isGeneratedFile = (uri: string, snapshot: Snapshot): boolean =>
+  explainGenerated(uri, snapshot) !== undefined
+
+function findWritingScript(uri: string, snapshot: Snapshot): SourceFile | undefined {
+  const workTree = snapshot.settings.findWorkTree?.(uri)
+  const name = workTree?.nameOf(uri)
+  if (!workTree || name === undefined) return undefined
+  return snapshot
+    .memo(listScriptsAround)
+    .find(script => listScriptLinesNaming(name, workTree, [script]).some(line => writesPath(line, name)))
 }
 
 const readTopComments = (text: string): string => text.slice(0, CONTENT_LINE.exec(text)?.index)
@@ -52,7 +66,7 @@ export function canHaveFileBeside(uri: string, snapshot: Snapshot): boolean {
   const workTree = snapshot.settings.findWorkTree?.(uri)
   const name = workTree?.nameOf(uri)
   const lines = workTree && name !== undefined ? listScriptLinesNaming(name, workTree) : []
-  return !isInGeneratedFolder(uri, snapshot) && lines.every(line => line.includes('>'))
+  return !isInGeneratedFolder(uri, snapshot) && lines.every(line => line.includes('>') || writesPath(line, name ?? ''))
 }
 
 /** `vendir sync` replaces each folder that a vendir.yml lists, unless it is `manual`. */
@@ -73,7 +87,7 @@ function isVendored(uri: string, { project }: Snapshot): boolean {
 
 /** Whether an object is in a generated file. controller-gen does not mark the file of a role. */
 export const isInGeneratedFile = (object: KubernetesObject, snapshot: Snapshot): boolean =>
-  isMarkedAsGenerated(object.uri, snapshot) ||
+  isGeneratedFile(object.uri, snapshot) ||
   looksGenerated(object, snapshot) ||
   findGeneratedRole(object, snapshot) !== undefined
 

@@ -10,7 +10,7 @@ import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findGeneratedRole } from '../markers/generated-roles.ts'
 import type { EditScope } from './edit-scope.ts'
-import { isMarkedAsGenerated, lacksItsMarkers } from './generated-files.ts'
+import { explainGenerated, isGeneratedFile, lacksItsMarkers } from './generated-files.ts'
 import type { ProposedEdit } from './proposed-edit.ts'
 
 interface RefusalContext {
@@ -46,9 +46,13 @@ export function* explainRefusedTexts(
   { snapshot, findDependents }: RefusalContext,
   editedWithSource: readonly string[] = [],
 ): Task<string | undefined> {
-  const generated = [...texts.keys()].find(uri => isMarkedAsGenerated(uri, snapshot) && !editedWithSource.includes(uri))
+  const generated = [...texts.keys()].find(uri => isGeneratedFile(uri, snapshot) && !editedWithSource.includes(uri))
   if (generated !== undefined)
-    return describeRefusal(generated, 'the file says that it is generated. Make the change in its source', snapshot)
+    return describeRefusal(
+      generated,
+      `${explainGenerated(generated, snapshot)}. Make the change in its source`,
+      snapshot,
+    )
   const broken = yield* findBrokenBuild(texts, findDependents)
   // Edits that only differ in their file get one sentence.
   const folders = new Set(broken?.uris.map(uri => titleOfTarget(snapshot.nameOf(resolvePath(uri, '..')))))

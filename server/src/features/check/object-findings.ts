@@ -11,11 +11,16 @@ import { formatMinors, listMinors, type Minor, resolveVersionRange } from '../..
 import type { KubernetesObject } from '../../objects/object.ts'
 import { documentAsObject } from '../../objects/whole-object.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
+import { listScriptsAround, nameInWorkTree } from '../../workspace/files/named-by-script.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
+import { isReplacedIn } from '../../workspace/files/script-commands.ts'
 import { type Cluster, getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import { listWordsOfScripts } from '../../workspace/snapshot/replaced-words.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { SupportedObject } from '../../workspace/snapshot/supported-objects.ts'
 import { createTogetherTest } from '../../workspace/snapshot/together.ts'
 import { admittedPolicies } from '../../workspace/target-selection/admitted.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import { withAssumedVersion } from './assumed-version.ts'
 import type { CheckSettings } from './check-settings.ts'
 import { withoutDuplicatingFixes } from './misspelled-keys.ts'
@@ -70,7 +75,10 @@ export function checkPolicy(
     // Only the template text shows for which Kubernetes versions a field is rendered.
     chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
   }
-  const check = (version: Minor) => withoutDuplicatingFixes(analyzer.check(object, { ...context, version }), object)
+  const check = (version: Minor) =>
+    withoutDuplicatingFixes(analyzer.check(object, { ...context, version }), object).filter(
+      finding => !snapshot || !isAboutReplacedWord(finding, object, snapshot),
+    )
   const findingsIn = (version: Minor) =>
     withoutTemplateArtifacts(check(version), object, variant =>
       analyzer.check(variant, { ...context, version, deployed: undefined }),
@@ -149,3 +157,12 @@ const listWrittenDefinitions = ({ files, writtenObjectsIn }: Snapshot) =>
     .flatMap(file => writtenObjectsIn(file).flatMap(object => getClusterPart(object).definitions))
 
 const mayHaveDefinition = prefilter((text: string) => text.includes('ResourceDefinition'))
+
+/** The scripts outside of the passed files are only searched for an error in a value with capitals. */
+function isAboutReplacedWord({ severity, at }: Finding, object: KubernetesObject, snapshot: Snapshot): boolean {
+  const node = severity === 'error' && !object.rendered ? nodeAt(object.document.root, at.path) : undefined
+  if (node?.type !== 'scalar' || !/[A-Z]{3}/.test(node.text)) return false
+  const path = nameInWorkTree(resolvePath(object.uri), snapshot)
+  const replaced = listWordsOfScripts(snapshot.memo(listScriptsAround), {})
+  return replaced.some(each => node.text.includes(each.word) && isReplacedIn(each, path))
+}

@@ -14,6 +14,7 @@ import { type AppliedPatch, describeUnknownChange, type Resource } from '../targ
 import type { Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets, withEditedTexts } from './dependents.ts'
 import { type ChangedPatch, findChangedPatch, findUnverifiedChange } from './moved-patches.ts'
+import { explainUnverifiedList } from './unverified-lists.ts'
 
 /** Why an edit is refused. */
 export interface BrokenBuild {
@@ -32,11 +33,16 @@ export function* findBrokenBuild(
   findDependents: FindDependents,
   earlierTexts: ReadonlyMap<string, string> = new Map(),
 ): Task<BrokenBuild | undefined> {
-  for (const dependents of yield* findDependents([...texts.keys()])) {
+  const allDependents = yield* findDependents([...texts.keys()])
+  for (const dependents of allDependents) {
     const before = withEditedTexts(dependents, earlierTexts)
     const after = withEditedTexts({ ...dependents, snapshot: before }, texts)
     const broken = yield* findBrokenBuildIn(dependents, { before, after }, [...texts.keys()])
     if (broken) return broken
+  }
+  for (const [uri, text] of texts) {
+    const reason = yield* explainUnverifiedList(uri, text, allDependents)
+    if (reason) return { reason, uris: [uri] }
   }
   return undefined
 }

@@ -9,10 +9,12 @@ import type { WorkTree, WorkTreeSettings } from './work-tree.ts'
 /** Pipelines and task runners keep their commands in such fields. */
 const COMMAND_FIELD = /^[ -]*(?:run|\w*script|cmds?|commands?|bash|shell):/m
 
-const isScript = (file: SourceFile): boolean =>
-  isInstallerFileName(toTypedPath(file)) ||
-  /(?:^|\/)package\.json$|\.(?:[cm]?js|rb)$/.test(file.path) ||
-  (isYamlFileName(file.path) && !isKustomization(file.path) && COMMAND_FIELD.test(file.text()))
+export const isScript = memoizeByObject(
+  (file: SourceFile): boolean =>
+    isInstallerFileName(toTypedPath(file)) ||
+    /(?:^|\/)package\.json$|\.(?:[cm]?js|rb)$/.test(file.path) ||
+    (isYamlFileName(file.path) && !isKustomization(file.path) && COMMAND_FIELD.test(file.text())),
+)
 
 const listScripts = memoizeByObject((workTree: WorkTree) => workTree.scan().files.filter(isScript))
 

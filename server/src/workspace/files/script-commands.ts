@@ -46,7 +46,7 @@ export interface ReplacedWord {
 const SUBSTITUTION = /(?<![\w/.-])s([/|#,@!~;+])([\w-]{3,})\1/g
 
 export const listReplacedWords = memoizeByObject((script: SourceFile): ReplacedWord[] =>
-  (script.text().includes('sed') ? listCommands(script) : [])
+  (/\bg?sed /.test(script.text()) ? listCommands(script) : [])
     .filter(command => /\bg?sed\b/.test(command))
     .flatMap(command => Array.from(command.matchAll(SUBSTITUTION), ([, , word = '']) => ({ word, command }))),
 )
