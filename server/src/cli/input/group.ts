@@ -6,7 +6,7 @@ import type { Range, SourceText } from '../../api/text.ts'
 import { runSync } from '../../base/task.ts'
 import { limitToNewest } from '../../kubernetes/version.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
-import { resolvePath } from '../../workspace/files/paths.ts'
+import { isInsideFolder, resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../../workspace/files/source-file.ts'
 import { describeSearchedPlace } from '../../workspace/files/unlisted.ts'
 import type { TestDataSettings } from '../../workspace/project/test-data.ts'
@@ -29,6 +29,8 @@ export interface FileGroup {
   definitions: readonly TargetDefinition[] | undefined
   input?: SnapshotSettings['input']
   findWorkTree?: SnapshotSettings['findWorkTree']
+  /** True if the files of another configuration were read too. */
+  hasSiblings?: boolean
   hclParser?: SnapshotSettings['hclParser']
   testDataSettings?: TestDataSettings | undefined
   pathFromConfiguration?: SnapshotSettings['pathFromConfiguration']
@@ -68,11 +70,15 @@ export function openFileGroup(
     pathFromConfiguration: group.pathFromConfiguration,
     input: group.input,
     findWorkTree: group.findWorkTree,
+    hasAllFiles: () => !group.hasSiblings && isRepositoryPassed(group.testDataSettings),
     hclParser: group.hclParser ?? given.hclParser,
     findDownload: openUserCache(),
   }
   return { group, options, snapshot: createSnapshot(files, settings) }
 }
+
+const isRepositoryPassed = ({ repository = '', namedPaths = [] }: TestDataSettings = {}): boolean =>
+  namedPaths.some(path => path === repository || (!repository.startsWith('..') && isInsideFolder(repository, path)))
 
 /**
  * Merges the file groups (one per .whichrule.yaml) into one snapshot.

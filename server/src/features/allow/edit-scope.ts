@@ -12,8 +12,10 @@ import { concatTask, flatMapTask, type Task } from '../../base/task.ts'
 import { canScopeHold, failsInRealTool, mistakeOf } from '../../cluster/gap.ts'
 import { prepareQuery } from '../../workspace/answers/ask.ts'
 import type { QueryContext } from '../../workspace/answers/context.ts'
-import { nameRows } from '../../workspace/answers/evaluate-rows.ts'
+import { evaluateRows, nameRows } from '../../workspace/answers/evaluate-rows.ts'
 import { findSourcePaths } from '../../workspace/answers/origins.ts'
+import { findOutsideRow } from '../../workspace/answers/outside/outside-row.ts'
+import { readSurroundings } from '../../workspace/answers/outside/surroundings.ts'
 import { buildScenario, identifyRelease, identifyTarget, varyRow } from '../../workspace/answers/scenarios/build.ts'
 import { findDisabledParts } from '../../workspace/answers/scenarios/toggles.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
@@ -262,10 +264,16 @@ export function* findOtherDenyingTargets(
 ): Task<string[]> {
   const prepared = yield* prepareQuestion(snapshot, question, options)
   const rowNames = nameRows(prepared.context)
-  return yield* flatMapTask([...prepared.selection.clusters.entries()], ([i, cluster]) => {
+  const names = yield* flatMapTask([...prepared.selection.clusters.entries()], ([i, cluster]) => {
     const { namespace } = toEditScope(prepared, cluster)
     const scope = toEditScope(prepared, withPrintedDocuments(cluster, printed, snapshot), namespace)
     // If the edited target still denies, it does so together with other files.
     return nameDenyingTarget(scope, snapshot).map(name => (name === question.copy?.name ? (rowNames[i] ?? name) : name))
   })
+  if (names.length > 0 || printed.length > 0 || !snapshot.memo(readSurroundings)) return names
+  const { row } = yield* findOutsideRow(
+    prepared.context,
+    yield* evaluateRows(prepared.context, prepared.selection.likeliest),
+  )
+  return row?.value ? [row.name] : []
 }

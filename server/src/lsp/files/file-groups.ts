@@ -26,6 +26,7 @@ export interface FileGroup {
   values: ReadonlySet<string>
   /** Replaces a file, or removes it. Returns whether the group has changed. */
   put(uri: string, file: SourceFile | undefined): boolean
+  noteOutsideChange(): void
   /** Applies the collected changes of the files that `isIncluded` accepts. The other changes stay pending. */
   snapshot(
     current: Pick<SnapshotSettings, 'kubernetesVersion' | 'findDownload' | 'hclParser'>,
@@ -58,6 +59,7 @@ export function createFileGroup(
   }
   const pendingChanges = new Map<string, SourceFile | undefined>()
   let snapshot = createSnapshot([], settings)
+  let hasOutsideChange = false
   const terraform = createTerraformFilter()
   const fileAt = (uri: string) => (pendingChanges.has(uri) ? pendingChanges : snapshot.files).get(uri)
   const valuesFiles = definitions.flatMap(({ values = [] }) => values)
@@ -77,7 +79,12 @@ export function createFileGroup(
       if (isChange) pendingChanges.set(uri, file)
       return isChange
     },
+    noteOutsideChange() {
+      hasOutsideChange = true
+    },
     snapshot(current, isIncluded) {
+      if (hasOutsideChange) snapshot = snapshot.afterOutsideChange()
+      hasOutsideChange = false
       const { kubernetesVersion, findDownload, hclParser } = current
       if (kubernetesVersion !== snapshot.settings.kubernetesVersion || hclParser !== snapshot.settings.hclParser)
         snapshot = createSnapshot([...snapshot.files.values()], { ...settings, ...current })

@@ -15,10 +15,13 @@ export function listPassedTexts({ files, settings, nameOf }: Snapshot): PassedTe
   const { namedPaths = [], findWorkTree, isIgnored } = settings
   const [firstUri = ''] = files.keys()
   const workTree = findWorkTree?.(firstUri)
+  const passedNames = namedPaths.flatMap(path => workTree?.nameOf(path || '.') ?? [])
   const further = (workTree?.scan().files ?? [])
-    .filter(({ unreadReason }) => unreadReason === undefined)
+    .filter(
+      ({ path, unreadReason }) => unreadReason === undefined && passedNames.some(name => isInsideFolder(path, name)),
+    )
     .map(file => ({ uri: workTree?.uriOf(file.path) ?? '', text: () => file.text() }))
-    .filter(({ uri }) => !files.has(uri) && namedPaths.some(named => isInsideFolder(resolvePath(uri), named)))
+    .filter(({ uri }) => !files.has(uri))
   return [...files.values(), ...further]
     .map(({ uri, text }) => ({ uri, path: resolvePath(uri), name: nameOf(resolvePath(uri)), text }))
     .filter(({ uri, path }) => !isIgnored?.(uri) && !isSamplePath(path, settings))

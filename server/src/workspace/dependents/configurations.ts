@@ -25,11 +25,17 @@ export const listConfiguredDefinitions = (files: readonly SourceFile[]): TargetD
       .map(([name, target]) => ({ name, ...mapTargetPaths(target, path => joinPath(folder, path)) })),
   )
 
-/** Whether the nearest configuration above a file ignores it. */
-export function isIgnoredInRepository(path: string, files: readonly SourceFile[]): boolean {
-  const [nearest] = listConfigurations(files)
-    .filter(({ folder }) => isInsideFolder(path, folder))
+/** Creates the lookup of the nearest configuration above a file. */
+export function createSettingsLookup(files: readonly SourceFile[]) {
+  const configurations = listConfigurations(files)
     .sort((a, b) => b.folder.length - a.folder.length)
-  if (!nearest) return false
-  return compileIgnoreList(nearest.config.ignore ?? [])(path.slice(toFolderPrefix(nearest.folder).length))
+    .map(({ folder, config }) => ({ folder, config, ignores: compileIgnoreList(config.ignore ?? []) }))
+  return (path: string): { namespace?: string | undefined; isIgnored: boolean } => {
+    const nearest = configurations.find(({ folder }) => isInsideFolder(path, folder))
+    const isIgnored = nearest?.ignores(path.slice(toFolderPrefix(nearest.folder).length)) === true
+    return { namespace: nearest?.config.namespace, isIgnored }
+  }
 }
+
+export const isIgnoredInRepository = (path: string, files: readonly SourceFile[]): boolean =>
+  createSettingsLookup(files)(path).isIgnored

@@ -170,7 +170,10 @@ function listTerraformPaths(file: SourceFile, index: RepositoryIndex): Reference
 const listTopKeys = (text: string): string[] => text.match(/^\w[\w-]*(?=:)/gm) ?? []
 
 /** Lists the files outside of all charts that can be values for a chart, by their text. */
-export function listPossibleValuesFiles(chartFiles: readonly SourceFile[], index: RepositoryIndex): SourceFile[] {
+export function listPossibleValuesFiles(
+  chartFiles: readonly SourceFile[],
+  index: Pick<RepositoryIndex, 'files' | 'charts'>,
+): SourceFile[] {
   const texts = chartFiles.filter(({ path }) => isYamlPath(path) || path.endsWith('.tpl')).map(file => file.text())
   const keys = new Set(texts.flatMap(text => text.match(/(?<=\.Values\.)\w+|^\w[\w-]*(?=:)/gm) ?? []))
   const charts = chartFiles

@@ -23,6 +23,8 @@ interface WorkTreeListing {
 }
 
 export interface WorkTreeSettings {
+  /** Whether the snapshot has all manifests of its work tree, which then need not be searched. */
+  hasAllFiles?: (() => boolean) | undefined
   /** Returns the same object for all files of a repository. It is absent without a file system. */
   findWorkTree?: ((uri: string) => WorkTree | undefined) | undefined
 }
