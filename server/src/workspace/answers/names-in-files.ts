@@ -28,11 +28,11 @@ export interface FileLookups {
 export const createFileLookups = (snapshot: Snapshot): FileLookups => ({
   isInFiles: createFileSearch(snapshot),
   areTied: snapshot.memo(createObjectTieTest),
-  listTexts: once(() => snapshot.memo(listPassedTexts).filter(mayDescribeCluster)),
+  listTexts: once(() => listPassedTexts(snapshot, mayDescribeCluster)),
 })
 
-const mayDescribeCluster = ({ name, text }: NamedText): boolean =>
-  isYamlFileName(name) || isTerraformFile(name) || isScriptFileName(toTypedPath({ path: name, text }))
+const mayDescribeCluster = (file: SourceFile): boolean =>
+  isYamlFileName(file.path) || isTerraformFile(file.path) || isScriptFileName(toTypedPath(file))
 
 /** Creates a test for a name in any build or file, also in disabled files, templates and rejected objects. */
 function createFileSearch(snapshot: Snapshot): FileSearch {

@@ -2,27 +2,27 @@
 
 import type { NamedText } from '../../cluster/search-scope.ts'
 import { isInsideFolder, resolvePath } from '../files/paths.ts'
+import type { SourceFile } from '../files/source-file.ts'
 import { isSamplePath } from '../project/test-data.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 
-/** A file that the user has passed or that lies in a passed folder, with its path in the snapshot. */
-export interface PassedText extends NamedText {
-  path: string
-}
-
-/** Leaves out tests, examples and ignored files. Use it with `snapshot.memo`. */
-export function listPassedTexts({ files, settings, nameOf }: Snapshot): PassedText[] {
+/** Leaves out tests, examples and ignored files. */
+export function listPassedTexts(
+  { files, settings, nameOf }: Snapshot,
+  isWanted: (file: SourceFile) => boolean,
+): NamedText[] {
   const { namedPaths = [], findWorkTree, isIgnored } = settings
   const [firstUri = ''] = files.keys()
   const workTree = findWorkTree?.(firstUri)
   const passedNames = namedPaths.flatMap(path => workTree?.nameOf(path || '.') ?? [])
   const further = (workTree?.scan().files ?? [])
+    .filter(isWanted)
     .filter(
       ({ path, unreadReason }) => unreadReason === undefined && passedNames.some(name => isInsideFolder(path, name)),
     )
     .map(file => ({ uri: workTree?.uriOf(file.path) ?? '', text: () => file.text() }))
     .filter(({ uri }) => !files.has(uri))
-  return [...files.values(), ...further]
+  return [...[...files.values()].filter(isWanted), ...further]
     .map(({ uri, text }) => ({ uri, path: resolvePath(uri), name: nameOf(resolvePath(uri)), text }))
     .filter(({ uri, path }) => !isIgnored?.(uri) && !isSamplePath(path, settings))
 }

@@ -13,6 +13,7 @@ import { hasVerdict, isDefinite, keepRowsWithFile, type Row } from '../rows.ts'
 import { guessAbsentTargets } from './absent-targets.ts'
 import { guessAddOnApis } from './add-on-apis.ts'
 import { guessLoneTargets } from './lone-targets.ts'
+import { guessNamedToggles } from './named-toggles.ts'
 import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets } from './omitted-targets.ts'
 import { guessOtherCharts } from './other-charts.ts'
@@ -34,6 +35,7 @@ function listScenarios<T>({ snapshot, query, options }: QueryContext<T>): readon
     guessOmittedTargets,
     guessValuesFiles,
     guessValuesSets,
+    guessNamedToggles,
     guessAddOnApis,
     guessPlacements,
     guessNeighbors,

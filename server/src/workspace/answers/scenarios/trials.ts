@@ -79,6 +79,7 @@ const EFFECTS = {
     countsUnknown: true,
     remedy: LIST_VALUES,
   },
+  'named toggle': { afterTick: 'first row', afterCross: 'first row', remedy: LIST_VALUES },
   'add-on API': {
     afterTick: 'last row',
     afterCross: 'last row',

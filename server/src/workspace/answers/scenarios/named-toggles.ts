@@ -1,0 +1,52 @@
+/** A toggle that changes a verdict is only a note, unless a program that no reader evaluates names both the chart and that toggle. */
+
+import { concatTask, type Task } from '../../../base/task.ts'
+import type { NamedText } from '../../../cluster/search-scope.ts'
+import { isChart } from '../../charts/chart-target.ts'
+import type { Snapshot } from '../../snapshot/snapshot.ts'
+import { listPolicyKinds } from '../../target-selection/contents.ts'
+import { isFinalValue, type QueryContext } from '../context.ts'
+import { chooseShownRow } from '../evaluate-rows.ts'
+import { listPassedTexts } from '../passed-texts.ts'
+import type { Row } from '../rows.ts'
+import { varyRow } from './build.ts'
+import { extendRowName, type Trial, toTrial } from './trials.ts'
+
+const UNREAD_PROGRAM = /\.(?:[cm]?[jt]s|rb|fish|nu|nix|pl|php|lua|cs|java|kts?)$/
+
+const listPrograms = (snapshot: Snapshot): NamedText[] =>
+  listPassedTexts(snapshot, ({ path }) => UNREAD_PROGRAM.test(path)).filter(({ text }) => /helm/i.test(text()))
+
+export function* guessNamedToggles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
+  const { snapshot, query } = context
+  const { charts } = yield* snapshot.targets()
+  const row = chooseShownRow(rows, context)
+  const releases = row.cluster.targets
+    .filter(isChart)
+    .filter(release => charts.some(({ path, isNamed }) => path === release.path && !isNamed))
+  return yield* concatTask(isFinalValue(query, row.value) ? [] : releases, function* (release) {
+    const programs = snapshot.memo(listPrograms).filter(({ text }) => text().includes(release.chart.name))
+    const { toggles } =
+      programs.length > 0 ? yield* release.findKindToggles(listPolicyKinds(query.analyzer.id)) : { toggles: [] }
+    return toggles.flatMap(set => {
+      const program = programs.find(({ text }) => set.length > 0 && set.every(argument => setsValue(text(), argument)))
+      if (!program) return []
+      return toTrial({
+        type: 'named toggle',
+        title: extendRowName(row.name, `${set.join(' and ')}, as in ${program.name}`),
+        original: { cluster: row.cluster, name: extendRowName(row.name, 'the default values') },
+        scenario: varyRow(context, row, { type: 'toggle', target: release.path, set }),
+      })
+    })
+  })
+}
+
+/** Matches a.b.c=true, and an object such as { b: { c: true } }, outside of comments. */
+function setsValue(text: string, argument: string): boolean {
+  const [path = '', value] = argument.split('=')
+  const [key, parent] = path.split('.').reverse()
+  const words = text.replace(/^\s*(?:#|\/\/).*/gm, '').match(/[\w-]+/g) ?? []
+  return words.some(
+    (word, i) => word === key && words[i + 1] === value && (parent === undefined || words.lastIndexOf(parent, i) >= 0),
+  )
+}
