@@ -1,7 +1,5 @@
 /** Finds by text the files of the work tree that can change a result, so that the rest of a repository is not built. */
 
-import { canSelectLabels } from '../../../analyzers/network-policy/reads.ts'
-import { createRoleTest, readRoleName } from '../../../analyzers/rbac/reads.ts'
 import {
   CHART_FILE,
   fileNameOfPath,
@@ -15,33 +13,30 @@ import {
 } from '../../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
-import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
-import { isNamespaced } from '../../../objects/applied-to.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
-import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { formatKindAndName } from '../../../objects/changes.ts'
 import { isChart } from '../../charts/chart-target.ts'
-import { isYamlPath, listPossibleValuesFiles, mayHaveApplication } from '../../dependents/references.ts'
+import { isYamlPath, listPossibleValuesFiles } from '../../dependents/references.ts'
 import { hasNameAsWords, isInsideFolder, joinPath, listAncestorFolders, listPathPrefixes } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
-import { isBindingObject } from '../../snapshot/declared-participants.ts'
-import { listParticipantGroups } from '../../target-selection/participants.ts'
-import { describeEnd } from '../../target-selection/policies.ts'
 import { isAccountOrPods } from '../../target-selection/query.ts'
-import { createBindingTest, listAggregatedRoles } from '../../target-selection/relevance.ts'
-import { readObjectName } from '../../targets/resource.ts'
 import { appliedObjects } from '../../targets/target.ts'
-import { isAboutConnections, isAccessQuery, isFinalValue, type QueryContext, toSelectionQuery } from '../context.ts'
-import { listEndNamespaces } from '../ends.ts'
+import { isAboutConnections, isAccessQuery, type QueryContext } from '../context.ts'
 import type { Row } from '../rows.ts'
-import { isInstallerFile, listBuilders, type Surroundings } from './surroundings.ts'
-
-interface Search<T> {
-  context: QueryContext<T>
-  row: Row<T>
-  surroundings: Surroundings
-  /** The files of the row's targets. */
-  rowPaths: readonly string[]
-}
+import {
+  createNetworkFinder,
+  createRbacFinder,
+  findChartAround,
+  type PolicyFinder,
+  readMatchingObjects,
+  type Search,
+} from './policy-finders.ts'
+import {
+  isApplicationFile,
+  isInstallerFile,
+  listBuilders,
+  listInstallersOf,
+  type Surroundings,
+} from './surroundings.ts'
 
 export interface OutsideFiles {
   files: SourceFile[]
@@ -55,14 +50,22 @@ export function findOutsideFiles<T>(context: QueryContext<T>, row: Row<T>, surro
     [...files].flatMap(path => surroundings.workTree.nameOf(path) ?? []),
   )
   const search = { context, row, surroundings, rowPaths }
-  const mentioning = isAccessQuery(context.query) ? sortByNearness(listMentioningFiles(search), rowPaths) : []
-  const policies = mentioning.slice(0, INPUT_LIMITS.scenarios).filter(createPolicyTest(search))
-  const starts = [
-    ...findInstallers(search),
-    ...findValuesFiles(search),
-    ...policies,
-    ...findBoundRoles(policies, surroundings),
+  const finder = isAboutConnections(context.query) ? createNetworkFinder(search) : createRbacFinder(search)
+  const yamlFiles = isAccessQuery(context.query) ? surroundings.outside.filter(({ path }) => isYamlPath(path)) : []
+  const mentioning = sortByNearness(
+    yamlFiles.filter(({ text }) => finder.isMentioned(text())),
+    rowPaths,
+  )
+  const policies = mentioning.slice(0, INPUT_LIMITS.scenarios).flatMap(createPolicyFinder(search, finder))
+  const charts = [
+    ...listChartFolders(search),
+    ...policies.flatMap(({ path }) => findChartAround(path, surroundings) ?? []),
   ]
+  const installers = listInstallersOf(
+    [...charts, ...rowPaths.filter(isTerraformModuleFile).map(folderOfPath)],
+    surroundings,
+  )
+  const starts = [...installers, ...findValuesFiles(search), ...policies]
   const untried = Math.max(mentioning.length - INPUT_LIMITS.scenarios, 0)
   if (starts.length === 0) return { files: [], untried }
   const seeds = [...starts, ...findCopiesOfEnds(search)]
@@ -77,89 +80,23 @@ function sortByNearness(files: readonly SourceFile[], [origin = '']: readonly st
   return files.toSorted((a, b) => countShared(b) - countShared(a))
 }
 
-/** Lists the files with the kind of a policy. An RBAC request also needs a name, unless all subjects can be on its path. */
-function listMentioningFiles<T>({ context: { query }, row, surroundings }: Search<T>): SourceFile[] {
-  const yamlFiles = surroundings.outside.filter(({ path }) => isYamlPath(path))
-  if (isAboutConnections(query)) return yamlFiles.filter(file => /kind["']?: *["']?\w*NetworkPolicy/.test(file.text()))
-  const names = isFinalValue(query, row.value)
-    ? query.decidingObjects(row.value).map(object => readObjectName(object).name)
-    : [
-        ...query.participants.flatMap(({ name }) => name ?? []),
-        ...listParticipantGroups(query.participants, toSelectionQuery(query).request),
-        ...(isAccessQuery(query) ? query.denyingObjects(row.value) : []).map(object => readObjectName(object).name),
-        query.followsAccounts ? 'cluster-admin' : 'aggregate-to-',
-      ]
-  return yamlFiles.filter(({ text }) => text().includes('Role') && names.some(name => text().includes(name)))
-}
-
-/** Creates a predicate for the files with a policy or binding that can apply, or with a patch for the row. */
-function createPolicyTest<T>(search: Search<T>): (file: SourceFile) => boolean {
-  const { context, row, surroundings, rowPaths } = search
-  const { query } = context
+/** Returns a file with the roles that it needs, if it has a policy or binding that can apply, or a patch for the row. */
+function createPolicyFinder<T>({ row, surroundings, rowPaths }: Search<T>, finder: PolicyFinder) {
   const listRowBuilders = once(() => listBuilders(rowPaths, surroundings))
-  const isPatch = (file: SourceFile) =>
-    [file, ...surroundings.listReferrers(file.path)].some(each => listRowBuilders().includes(each))
-  if (isFinalValue(query, row.value)) return isPatch
-  const canApply = isAboutConnections(query) ? createSelectionTest(search) : createGrantTest(search)
-  return file => file.objects().some(object => canApply(object, file)) || isPatch(file)
-}
-
-function createGrantTest<T>({ context: { query }, row }: Search<T>) {
-  const isForUser = createBindingTest(toSelectionQuery(query))
-  const bindings = row.cluster.targets.flatMap(appliedObjects).filter(isForUser)
-  const isBoundRole = createRoleTest(bindings.map(readRoleName), row.cluster.targets.flatMap(listAggregatedRoles))
-  return (object: KubernetesObject): boolean =>
-    isForUser(object) || isBoundRole(object) || (query.followsAccounts === true && isBindingObject(object))
-}
-
-/** A policy without a namespace gets one from its builds or its configuration, or else it can be in any. */
-function createSelectionTest<T>({ context: { query, namespacesFor }, row, surroundings }: Search<T>) {
-  const ends = query.participants.map(end => describeEnd(end, row.cluster.targets))
-  const namespaces = [...listEndNamespaces(row.cluster.targets, query.participants), ...namespacesFor(row.cluster)]
-  const setsNamespace = ({ text }: SourceFile) =>
-    Array.from(text().matchAll(/(?:amespace["']?:|-n|--namespace)[ =]*["']?([\w-]+)/g)).some(([, name = '']) =>
-      namespaces.includes(name),
-    )
-  return (policy: KubernetesObject, { path }: SourceFile): boolean => {
-    if (!NETWORK_POLICY_KINDS.includes(policy.kind ?? '')) return false
-    if (!isNamespaced(policy)) return true
-    if (!ends.some(({ labels }) => labels.length === 0 || labels.some(each => canSelectLabels(policy, each))))
-      return false
-    const namespace = readObjectName(policy).namespace || surroundings.namespaceOf(path)
-    if (namespace && !hasPlaceholder(namespace)) return namespaces.includes(namespace)
-    const chart = findChartAround(path, surroundings)
-    const builders = listBuilders([chart ?? path], surroundings)
-    return builders.length > 0 ? builders.some(setsNamespace) : chart === undefined
+  const titles = new Set(row.cluster.targets.flatMap(appliedObjects).map(formatKindAndName))
+  const patchesRow = (file: SourceFile) => /patch|replacements/.test(file.text()) && listRowBuilders().includes(file)
+  return (file: SourceFile): SourceFile[] => {
+    if (isKustomization(file.path) || isApplicationFile(file)) return patchesRow(file) ? [file] : []
+    const objects = readMatchingObjects(file, finder.isMentioned)
+    const isPatch =
+      objects.some(object => titles.has(formatKindAndName(object))) &&
+      surroundings.listReferrers(file.path).some(patchesRow)
+    return isPatch ? [file] : objects.flatMap(object => finder.listNeededFiles(object, file))
   }
-}
-
-const findChartAround = (path: string, { files }: Surroundings): string | undefined =>
-  listAncestorFolders(path).find(folder => files.has(joinPath(folder, CHART_FILE)))
-
-function findBoundRoles(files: readonly SourceFile[], { outside }: Surroundings): SourceFile[] {
-  const names = files.flatMap(file => file.objects().filter(isBindingObject).map(readRoleName))
-  const definesRole = ({ text }: SourceFile) => text().includes('rules') && names.some(name => text().includes(name))
-  return names.length > 0
-    ? outside.filter(
-        file => isYamlPath(file.path) && definesRole(file) && file.objects().some(createRoleTest(names, [])),
-      )
-    : []
 }
 
 const listChartFolders = <T>({ row, surroundings }: Search<T>): string[] =>
   row.cluster.targets.filter(isChart).flatMap(({ chart }) => surroundings.workTree.nameOf(chart.folder || '.') ?? [])
-
-/** Finds what installs a chart or calls a Terraform module of the row, by its folder or by a pattern such as charts/$APP. */
-function findInstallers<T>(search: Search<T>): SourceFile[] {
-  const { listReferrers } = search.surroundings
-  const modules = search.rowPaths.filter(isTerraformModuleFile).map(folderOfPath)
-  const hasPatternFor = (folder: string) => (file: SourceFile) =>
-    /\/["']?[$*{]/.test(file.text().split(fileNameOfPath(folder))[1]?.slice(0, 3) ?? '')
-  return [...listChartFolders(search), ...modules].flatMap(folder => [
-    ...listReferrers(folder),
-    ...listReferrers(folderOfPath(folder)).filter(file => folder !== '' && hasPatternFor(folderOfPath(folder))(file)),
-  ])
-}
 
 /** Finds the files that fit a chart of the row. The other charts that they can be meant for come along, without their templates. */
 function findValuesFiles<T>(search: Search<T>): SourceFile[] {
@@ -199,10 +136,8 @@ function listInputsOf(file: SourceFile, surroundings: Surroundings): SourceFile[
   const chart = findChartAround(file.path, surroundings)
   const toFiles = (paths: readonly string[]) => paths.flatMap(path => files.get(path) ?? [])
   if (chart !== undefined && file.path.includes('templates/')) return toFiles(listBelow(chart))
-  if (!isInstallerFile(file)) {
-    const named = isKustomization(file.path) || mayHaveApplication(file.text()) ? toFiles(listNamedPaths(file)) : []
-    return named.filter(({ text }) => !text().includes('kind: CustomResourceDefinition'))
-  }
+  if (isKustomization(file.path) || isApplicationFile(file)) return toFiles(listNamedPaths(file))
+  if (!isInstallerFile(file)) return []
   const folder = folderOfPath(file.path)
   const ofModule = isTerraformModuleFile(file.path)
     ? listBelow(folder).filter(

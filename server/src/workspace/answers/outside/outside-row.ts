@@ -4,7 +4,7 @@
  */
 
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { CHART_FILE, isTerraformModuleFile } from '../../../base/file-names.ts'
+import { CHART_FILE, isKustomization, isTerraformModuleFile } from '../../../base/file-names.ts'
 import { memoizeByJson } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { listUnknownValues } from '../../../cluster/gap.ts'
@@ -30,11 +30,12 @@ import {
   type SnapshotQuery,
   toSelectionQuery,
 } from '../context.ts'
+import { listEndsIn } from '../ends.ts'
 import { evaluateRows } from '../evaluate-rows.ts'
 import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { withScenarios } from '../scenarios/list.ts'
 import { findOutsideFiles } from './find-files.ts'
-import { readSurroundings, type Surroundings } from './surroundings.ts'
+import { readSurroundings, type Surroundings, withoutDefinitions } from './surroundings.ts'
 
 export interface OutsideRow<T> extends Row<T> {
   /** True if it installs a chart or module of the passed files, and so can override an edit of their values. */
@@ -107,7 +108,7 @@ const createWiderSnapshots = (passed: Snapshot) =>
     const moved = Array.from(passed.files.values(), file =>
       toUri(file.uri) === file.uri ? file : withUri(file, toUri(file.uri)),
     )
-    const further = names.flatMap(name => files.get(name) ?? []).map(file => withUri(file, uriOf(file.path)))
+    const further = names.flatMap(name => files.get(name) ?? []).map(file => withoutDefinitions(file, uriOf(file.path)))
     const { targets, only, ...settings } = passed.settings
     const snapshot = createSnapshot(
       distinctBy([...moved, ...further], ({ path }) => path).sort((a, b) => (a.uri < b.uri ? -1 : 1)),
@@ -144,19 +145,25 @@ function createClusterTest<T>(
         )
       })
       .map(({ uri }) => resolvePath(uri))
-  const ownPaths = rows.map(({ cluster }) => listEndPaths(cluster).map(toOwn))
+  const ownPaths = rows.map(({ cluster }) => ({
+    ofEnds: listEndPaths(cluster).map(toOwn),
+    // Two overlays have their ends in the same base.
+    ofBuilds: cluster.targets
+      .filter(target => target.source === 'kustomization' && listEndsIn(target, query.participants).length > 0)
+      .flatMap(({ files }) => [...files].filter(isKustomization).map(toOwn)),
+  }))
   return (cluster: JoinedTargets): boolean => {
     const { targets } = cluster
     const paths = listEndPaths(cluster)
     const hasPassed = ({ files }: Target) => [...files].some(path => passedPaths.has(path))
     const hasFurther = ({ files }: Target) => [...files].some(path => !passedPaths.has(path))
-    const ofPassed = targets.filter(hasPassed)
-    const repeatsPassed = createRepetitionTest(ofPassed)
+    const hasOwnEnds = ({ ofEnds, ofBuilds }: (typeof ownPaths)[number]) =>
+      ofEnds.every(path => paths.includes(path)) && ofBuilds.every(path => targets.some(({ files }) => files.has(path)))
     return (
-      ofPassed.length > 0 &&
+      targets.some(hasPassed) &&
       targets.some(hasFurther) &&
-      ownPaths.some(ofRow => ofRow.every(path => paths.includes(path))) &&
-      !without(targets, ofPassed).some(repeatsPassed)
+      ownPaths.some(hasOwnEnds) &&
+      !targets.some(target => createRepetitionTest(without(targets, [target]))(target))
     )
   }
 }

@@ -12,10 +12,11 @@ import {
 } from '../../../base/file-names.ts'
 import { memoize, once } from '../../../base/memoize.ts'
 import { createSettingsLookup } from '../../dependents/configurations.ts'
-import { isYamlPath, mayHaveApplication } from '../../dependents/references.ts'
+import { isYamlPath } from '../../dependents/references.ts'
 import { mayAffectInstallations } from '../../files/deployers.ts'
 import { isInsideFolder, joinPath, listAncestorFolders, listFolders } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
+import { fileOfText, withUri } from '../../files/source-file.ts'
 import type { WorkTree } from '../../files/work-tree.ts'
 import { isSamplePath } from '../../project/test-data.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
@@ -31,8 +32,10 @@ export interface Surroundings {
   namespaceOf(path: string): string | undefined
   /** Lists the files and folders that a kustomization, an application or an installer names. */
   listNamedPaths(file: SourceFile): readonly string[]
-  /** Lists the outside files that name a path. */
+  /** Lists the outside kustomizations, charts and applications that name a path. */
   listReferrers(path: string): readonly SourceFile[]
+  /** The same for scripts, helmfiles and Terraform. This search takes longer. */
+  listInstallers(path: string): readonly SourceFile[]
 }
 
 /** Returns undefined if no file can be missing from the snapshot. Use it with `snapshot.memo`. */
@@ -58,14 +61,18 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
   const listNamedPaths = memoize((file: SourceFile) =>
     findNamedPaths(file, path => files.has(path) || folders().has(path)),
   )
-  const builders = once(() => outside.filter(mayBuild))
-  // A path can also be named as ".." from below, or by a pattern for its folder.
+  const builds = once(() =>
+    outside.filter(file => isKustomization(file.path) || isChartFile(file.path) || isApplicationFile(file)),
+  )
+  // A path can also be named as ".." from below.
+  const mayName = (file: SourceFile, path: string) =>
+    isInsideFolder(file.path, path) || file.text().includes(fileNameOfPath(path))
   const listReferrers = memoize((path: string) =>
-    builders().filter(
-      file =>
-        (file.text().includes(fileNameOfPath(path)) || isInsideFolder(file.path, path)) &&
-        listNamedPaths(file).includes(path),
-    ),
+    builds().filter(file => mayName(file, path) && listNamedPaths(file).includes(path)),
+  )
+  const installers = once(() => outside.filter(isInstallerFile))
+  const listInstallers = memoize((path: string) =>
+    installers().filter(file => mayName(file, path) && listNamedPaths(file).includes(path)),
   )
   return {
     workTree,
@@ -75,17 +82,30 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
     namespaceOf: path => configurationOf(path).namespace,
     listNamedPaths,
     listReferrers,
+    listInstallers,
   }
 }
 
 export const isInstallerFile = (file: SourceFile): boolean =>
-  !isArchive(file.path) && !isKustomization(file.path) && mayAffectInstallations(file)
+  !isArchive(file.path) &&
+  !isKustomization(file.path) &&
+  !(isYamlPath(file.path) && /^kind:/m.test(file.text())) &&
+  mayAffectInstallations(file)
 
-const mayBuild = (file: SourceFile): boolean =>
-  isKustomization(file.path) ||
-  isChartFile(file.path) ||
-  (isYamlPath(file.path) && mayHaveApplication(file.text())) ||
-  isInstallerFile(file)
+export const isApplicationFile = ({ path, text }: SourceFile): boolean =>
+  isYamlPath(path) && /apiVersion: *["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\/v/.test(text())
+
+export const splitDocuments = (text: string): string[] => text.split(/(?=^---)/m)
+
+export const isDefinition = (text: string): boolean => text.includes('kind: CustomResourceDefinition')
+
+/** CRDs can be megabytes long, and decide no request. The other documents stay in their lines. */
+export function withoutDefinitions(file: SourceFile, uri: string): SourceFile {
+  if (!isYamlPath(file.path) || file.path.includes('templates/') || !isDefinition(file.text()))
+    return withUri(file, uri)
+  const documents = splitDocuments(file.text()).map(text => (isDefinition(text) ? text.replace(/[^\r\n]+/g, '') : text))
+  return fileOfText({ uri, text: documents.join('') })
+}
 
 /** A word with a variable at its start is a path from there on. One with a later variable names the folder before it. */
 const PATH_WORD = /(?:file:\/\/|[})]\/|\$\w+\/)?([\w.@-]+(?:\/[\w.@-]+)*)(\/?[$*{])?/g
@@ -109,14 +129,32 @@ export function listBuilders(paths: readonly string[], { listReferrers }: Surrou
   const builders = new Set<SourceFile>()
   const pending = new Set(paths)
   for (const path of pending) {
-    // A script that names a folder above, such as ".", does not install all below it.
-    const ofFolders = listAncestorFolders(path)
-      .flatMap(listReferrers)
-      .filter(file => !isInstallerFile(file))
-    for (const file of [...listReferrers(path), ...ofFolders]) {
+    for (const file of [path, ...listAncestorFolders(path)].flatMap(listReferrers)) {
       builders.add(file)
-      pending.add(isInstallerFile(file) && isTerraformModuleFile(file.path) ? folderOfPath(file.path) : file.path)
+      pending.add(file.path)
     }
   }
   return [...builders]
+}
+
+/** Lists the installers of these charts or Terraform modules, with their callers. A pattern such as charts/$APP counts. */
+export function listInstallersOf(
+  folders: readonly string[],
+  { listInstallers, listReferrers }: Surroundings,
+): SourceFile[] {
+  const hasPatternIn = (parent: string) => (file: SourceFile) =>
+    file
+      .text()
+      .split(`${fileNameOfPath(parent)}/`)
+      .some((rest, i) => i > 0 && /^["']?[$*{]/.test(rest))
+  const listNaming = (path: string) => [...listInstallers(path), ...listReferrers(path)]
+  const installers = new Set(
+    folders.flatMap(folder => [
+      ...listNaming(folder),
+      ...listNaming(folderOfPath(folder)).filter(hasPatternIn(folderOfPath(folder))),
+    ]),
+  )
+  for (const { path } of installers)
+    for (const caller of listInstallers(isTerraformModuleFile(path) ? folderOfPath(path) : path)) installers.add(caller)
+  return [...installers]
 }

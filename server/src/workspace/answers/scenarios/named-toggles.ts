@@ -45,7 +45,7 @@ export function* guessNamedToggles<T>(context: QueryContext<T>, rows: readonly R
 function setsValue(text: string, argument: string): boolean {
   const [path = '', value] = argument.split('=')
   const [key, parent] = path.split('.').reverse()
-  const words = text.replace(/^\s*(?:#|\/\/).*/gm, '').match(/[\w-]+/g) ?? []
+  const words: string[] = text.replace(/^\s*(?:#|\/\/).*/gm, '').match(/[\w-]+/g) ?? []
   return words.some(
     (word, i) => word === key && words[i + 1] === value && (parent === undefined || words.lastIndexOf(parent, i) >= 0),
   )
