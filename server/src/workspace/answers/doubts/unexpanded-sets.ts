@@ -3,7 +3,7 @@
 import type { Task } from '../../../base/task.ts'
 import { type Gap, mayAddObjects } from '../../../cluster/gap.ts'
 import { type ChartTarget, isChart } from '../../charts/chart-target.ts'
-import { listKeysOfPolicies } from '../../charts/template-kinds.ts'
+import { canPrintKind } from '../../charts/template-kinds.ts'
 import { listPolicyKinds } from '../../target-selection/contents.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
@@ -33,10 +33,16 @@ export function* findUnexpandedSets<T>({ snapshot, query }: QueryContext<T>, row
     .filter(isChart)
     .filter(hasDefaultValues)
     .flatMap((release): Condition[] => {
-      const keys = listKeysOfPolicies(release.chart, listPolicyKinds(query.analyzer.id))
+      const keys = listKeysOfPolicies(release, listPolicyKinds(query.analyzer.id))
       const setsKey = (text = '') => text.split(/\W+/).some(word => keys.includes(word))
       const gaps = sets.filter(gap => canSetInstall(gap, release) && setsKey(gap.object?.document.text))
       return describeUnreadSources([], gaps, query.participants)
     })
   return conditions.slice(0, 1).map(condition => ({ ...condition, keepsVerdict: true }))
 }
+
+/** Lists the top-level values that the templates for these kinds read. */
+const listKeysOfPolicies = ({ chart }: ChartTarget, kinds: readonly string[]): string[] =>
+  chart.files
+    .filter(file => kinds.some(kind => file.text().includes(kind)) && canPrintKind(file, kinds))
+    .flatMap(file => Array.from(file.text().matchAll(/\.Values\.(\w+)/g), ([, key = '']) => key))

@@ -26,6 +26,7 @@ import {
   hasSameOutcome,
   isAboutConnections,
   isAccessQuery,
+  listDecidingPolicies,
   type QueryContext,
   type SnapshotQuery,
   toSelectionQuery,
@@ -34,6 +35,7 @@ import { listEndsIn } from '../ends.ts'
 import { evaluateRows } from '../evaluate-rows.ts'
 import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { withScenarios } from '../scenarios/list.ts'
+import { extendRowName } from '../scenarios/trials.ts'
 import { findOutsideFiles } from './find-files.ts'
 import { readSurroundings, type Surroundings, withoutDefinitions } from './surroundings.ts'
 
@@ -71,9 +73,8 @@ export function* findOutsideRow<T>(context: QueryContext<T>, rows: readonly Row<
     if (!(yield* differs(query, candidate, row, isInstaller))) continue
     // The builds around the passed files were only loaded in part, so their gaps say nothing.
     const conditions = candidate.conditions.filter(({ keepsVerdict }) => !keepsVerdict)
-    const name = rows.some(each => each.name === candidate.name)
-      ? `${candidate.name} with further files`
-      : candidate.name
+    const isNameTaken = rows.some(each => each.name === candidate.name)
+    const name = isNameTaken ? extendRowName(candidate.name, nameFurtherFile(candidate.cluster, wider)) : candidate.name
     return { row: { ...candidate, name, conditions, isInstaller }, untried }
   }
   return { untried }
@@ -86,6 +87,12 @@ function* differs<T>(query: SnapshotQuery<T>, candidate: Row<T>, row: Row<T>, is
   const word = query.verdictWordOf(candidate.value)
   if (word === query.verdictWordOf(row.value)) return hasUnknownValues
   return isInstaller || (word !== 'depends' && hasVerdict(candidate))
+}
+
+function nameFurtherFile({ targets }: JoinedTargets, { snapshot, passedPaths }: WiderSnapshot): string {
+  const paths = targets.flatMap(({ files, installation }) => [...files, ...(installation?.usedPaths ?? [])])
+  const further = paths.find(path => !passedPaths.has(path) && snapshot.files.has(path))
+  return further === undefined ? 'further files' : snapshot.nameOf(further)
 }
 
 const isAboutValues = ({ gaps = [] }: Condition): boolean => gaps.length === 0 || listUnknownValues(gaps).length > 0
@@ -130,7 +137,7 @@ const createWiderSnapshots = (passed: Snapshot) =>
     return { snapshot, toOwn: path => resolvePath(toUri(path)), passedPaths: new Set(moved.map(({ path }) => path)) }
   })
 
-/** A cluster is the row's if it has the same files for the account or pods, a further file, and no other copy of them. */
+/** A cluster is the row's if it has the same files for the account, pods and policies, a further file, and no other copy of them. */
 function createClusterTest<T>(
   { query }: QueryContext<T>,
   rows: readonly Row<T>[],
@@ -145,12 +152,15 @@ function createClusterTest<T>(
         )
       })
       .map(({ uri }) => resolvePath(uri))
-  const ownPaths = rows.map(({ cluster }) => ({
+  const ownPaths = rows.map(({ cluster, value }) => ({
     ofEnds: listEndPaths(cluster).map(toOwn),
-    // Two overlays have their ends in the same base.
-    ofBuilds: cluster.targets
-      .filter(target => target.source === 'kustomization' && listEndsIn(target, query.participants).length > 0)
-      .flatMap(({ files }) => [...files].filter(isKustomization).map(toOwn)),
+    ofBuilds: [
+      // Two overlays have their ends in the same base.
+      ...cluster.targets
+        .filter(target => target.source === 'kustomization' && listEndsIn(target, query.participants).length > 0)
+        .flatMap(({ files }) => [...files].filter(isKustomization)),
+      ...listDecidingPolicies(query, value).map(({ uri }) => resolvePath(uri)),
+    ].map(toOwn),
   }))
   return (cluster: JoinedTargets): boolean => {
     const { targets } = cluster

@@ -35,7 +35,7 @@ export interface Surroundings {
   /** Lists the outside kustomizations, charts and applications that name a path. */
   listReferrers(path: string): readonly SourceFile[]
   /** The same for scripts, helmfiles and Terraform. This search takes longer. */
-  listInstallers(path: string): readonly SourceFile[]
+  listCallers(path: string): readonly SourceFile[]
 }
 
 /** Returns undefined if no file can be missing from the snapshot. Use it with `snapshot.memo`. */
@@ -70,9 +70,9 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
   const listReferrers = memoize((path: string) =>
     builds().filter(file => mayName(file, path) && listNamedPaths(file).includes(path)),
   )
-  const installers = once(() => outside.filter(isInstallerFile))
-  const listInstallers = memoize((path: string) =>
-    installers().filter(file => mayName(file, path) && listNamedPaths(file).includes(path)),
+  const programs = once(() => outside.filter(mayCallInstaller))
+  const listCallers = memoize((path: string) =>
+    programs().filter(file => mayName(file, path) && listNamedPaths(file).includes(path)),
   )
   return {
     workTree,
@@ -82,15 +82,14 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
     namespaceOf: path => configurationOf(path).namespace,
     listNamedPaths,
     listReferrers,
-    listInstallers,
+    listCallers,
   }
 }
 
-export const isInstallerFile = (file: SourceFile): boolean =>
-  !isArchive(file.path) &&
-  !isKustomization(file.path) &&
-  !(isYamlPath(file.path) && /^kind:/m.test(file.text())) &&
-  mayAffectInstallations(file)
+const mayCallInstaller = ({ path, text }: SourceFile): boolean =>
+  !isArchive(path) && !isKustomization(path) && !isChartFile(path) && !(isYamlPath(path) && /^kind:/m.test(text()))
+
+export const isInstallerFile = (file: SourceFile): boolean => mayCallInstaller(file) && mayAffectInstallations(file)
 
 export const isApplicationFile = ({ path, text }: SourceFile): boolean =>
   isYamlPath(path) && /apiVersion: *["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\/v/.test(text())
@@ -140,14 +139,14 @@ export function listBuilders(paths: readonly string[], { listReferrers }: Surrou
 /** Lists the installers of these charts or Terraform modules, with their callers. A pattern such as charts/$APP counts. */
 export function listInstallersOf(
   folders: readonly string[],
-  { listInstallers, listReferrers }: Surroundings,
+  { listCallers, listReferrers }: Surroundings,
 ): SourceFile[] {
   const hasPatternIn = (parent: string) => (file: SourceFile) =>
     file
       .text()
       .split(`${fileNameOfPath(parent)}/`)
       .some((rest, i) => i > 0 && /^["']?[$*{]/.test(rest))
-  const listNaming = (path: string) => [...listInstallers(path), ...listReferrers(path)]
+  const listNaming = (path: string) => [...listCallers(path).filter(isInstallerFile), ...listReferrers(path)]
   const installers = new Set(
     folders.flatMap(folder => [
       ...listNaming(folder),
@@ -155,6 +154,6 @@ export function listInstallersOf(
     ]),
   )
   for (const { path } of installers)
-    for (const caller of listInstallers(isTerraformModuleFile(path) ? folderOfPath(path) : path)) installers.add(caller)
+    for (const caller of listCallers(isTerraformModuleFile(path) ? folderOfPath(path) : path)) installers.add(caller)
   return [...installers]
 }

@@ -57,7 +57,9 @@ function guessAbsentFolders<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
     const ofEnds = folders.filter(each =>
       query.type === 'list' ? each !== folder && selectsPodsOf(contents(folder), [contents(each)]) : hasEnd(each),
     )
-    if (ofEnds.length === 0 || ofEnds.includes(folder)) return []
+    // If no file has the pods, the policy that isolates them can still be in another folder.
+    const isNeeded = ofEnds.length > 0 ? !ofEnds.includes(folder) : query.type !== 'list' && withPolicies.length > 1
+    if (!isNeeded) return []
     // The ties are only read within the cap, because that searches the scripts.
     return () => {
       const isTiedToEnds = (each: Folder) => ofEnds[query.type === 'list' ? 'every' : 'some'](end => areTied(each, end))

@@ -1,16 +1,13 @@
 /** Renders a chart with several of its values files, such as one that enables a policy and one that has its rules. */
 
-import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { shortenList } from '../../../base/wording.ts'
-import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { deref, type Field, fieldsOf } from '../../../yaml/fields.ts'
 import { parseStream } from '../../../yaml/parse/stream.ts'
 import { flattenTree } from '../../../yaml/same-content.ts'
-import { listKeysOfPolicies } from '../../charts/template-kinds.ts'
 import { relativePath } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import type { QueryContext } from '../context.ts'
@@ -34,18 +31,13 @@ function listValuesSets(variants: readonly Variant[]): ValuesSet[] {
   const remaining = new Set(variants.length > 1 ? variants : [])
   const sets: ValuesSet[] = []
   for (const first of remaining) {
-    const policyKeys = listKeysOfPolicies(first.chart, POLICY_KINDS)
-    const isAboutPolicies = ([path]: Setting) => policyKeys.includes(path.split('\0')[1] ?? '')
     const settings = new Map(readSettings(first.file))
-    const fits = ({ file }: Variant) => tryToAdd(settings, readSettings(file), isAboutPolicies)
-    const set: ValuesSet = [first, ...variants.filter(fits)]
+    const set: ValuesSet = [first, ...variants.filter(({ file }) => tryToAdd(settings, readSettings(file)))]
     for (const variant of set) remaining.delete(variant)
     if (set.length > 1) sets.push(set)
   }
   return sets
 }
-
-const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS]
 
 const COMMON_FILE = /(?<![a-z])(?:common|base|shared|global|defaults?)(?![a-z])/i
 
@@ -59,14 +51,10 @@ function listOverCommonFiles(variants: readonly Variant[]): ValuesSet[] {
 /** A serialized value, and its path. */
 type Setting = [path: string, value: string]
 
-/** A file has to add a value. Two files that disagree about one that a policy reads are usually for two environments. */
-function tryToAdd(
-  settings: Map<string, string>,
-  added: readonly Setting[],
-  isAboutPolicies: (setting: Setting) => boolean,
-): boolean {
+/** A file has to add a value. Two files that disagree about one are usually for two environments. */
+function tryToAdd(settings: Map<string, string>, added: readonly Setting[]): boolean {
   const fits =
-    added.filter(isAboutPolicies).every(([path, value]) => (settings.get(path) ?? value) === value) &&
+    added.every(([path, value]) => (settings.get(path) ?? value) === value) &&
     added.some(([path]) => !settings.has(path))
   if (fits) for (const [path, value] of added) settings.set(path, value)
   return fits

@@ -6,7 +6,7 @@ import type { Step } from './step.ts'
 /** Marks a step as only possible if the next step, in `rest`, comes from such a folder. Otherwise returns undefined. */
 export type FindFolderDoubt = (step: Step, rest: { step: Step }) => Step | undefined
 
-const POSSIBILITY = 'use an account from another folder'
+export const ACROSS_FOLDERS = 'use an account from another folder'
 
 export const createFolderDoubtFinder =
   ({ areTied }: ManifestIndex): FindFolderDoubt =>
@@ -14,5 +14,5 @@ export const createFolderDoubtFinder =
     const [first, second] = [step, rest.step].map(({ grant }) => grant.bound?.binding.object)
     if (!first || !second || areTied?.(first, second) !== false) return undefined
     const describe: Step['describe'] = (...names) => `${step.describe(...names)}, if both folders are for one cluster`
-    return { ...step, possibility: POSSIBILITY, describe }
+    return { ...step, possibility: ACROSS_FOLDERS, describe }
   }
