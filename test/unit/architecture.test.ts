@@ -124,7 +124,7 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
     'server/src/features/editor/completion/at-cursor.ts',
   ],
   'compares a whole entry of dependsOn with the constant that it was made from': [
-    'server/src/features/query/permissions.ts',
+    'server/src/features/query/merged-lists.ts',
   ],
   'VS Code identifies the tab of a preview only by its label': ['client/src/edits/preview.ts'],
 }

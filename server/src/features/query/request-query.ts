@@ -2,9 +2,12 @@
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import type { ExplanationDraft, StepDraft } from '../../analyzers/contract/explanation.ts'
+import { subtractPorts, toPortSet } from '../../analyzers/network-policy/evaluate/port-set.ts'
 import { isAdminRequest } from '../../api/admin-request.ts'
 import { hasRejectedDriver } from '../../api/answer-notes.ts'
+import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import { completedTask } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isLoopbackConnection } from '../../request/line/connection.ts'
 import { isBuiltFrom } from '../../workspace/answers/absent-object.ts'
@@ -90,8 +93,18 @@ export function createRequestQuery(
     type: 'connection',
     request,
     isolatingPolicies: ([first]) => (readAllowedOutcome(first) === false && first?.isolatingPolicies) || [],
-    connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
+    connectionOf: readConnectionOutcome,
+    deniesMore: (known, answers) => completedTask(resultOf(answers) !== true || lacksPorts(known, answers)),
   }
+}
+
+const readConnectionOutcome = ([first]: ExplanationDraft[]): ConnectionOutcome | undefined =>
+  first?.kind === 'network-policy' ? first.outcome : undefined
+
+/** Only a request without a port has a list of ports. */
+function lacksPorts(known: ExplanationDraft[], answers: ExplanationDraft[]): boolean {
+  const [knownPorts = [], ports] = [known, answers].map(each => readConnectionOutcome(each)?.ports)
+  return ports !== undefined && subtractPorts(toPortSet(knownPorts), toPortSet(ports)).length > 0
 }
 
 /**

@@ -93,7 +93,7 @@ function leaveOut<T>(context: QueryContext<T>, row: Row<T>, path: string, guesse
     guesses.some(guess => guess.type === 'omit' && guess.target === target.path && guess.root === undefined)
   const names = row.cluster.targets.filter(target => !isOmitted(target)).map(target => nameOf(target.path))
   const title = `${shortenList(names, { most: DISPLAY_LIMITS.names }).reduce(extendRowName)}, without ${nameOf(path)}`
-  return { type: 'absent target', title, scenario: varyRow(context, row, ...guesses) }
+  return { type: 'absent target', title, absent: nameOf(path), scenario: varyRow(context, row, ...guesses) }
 }
 
 function isForItsOwnPods(chart: Target): boolean {

@@ -2,10 +2,11 @@
 
 import { completedTask, type Task } from '../../../base/task.ts'
 import { groupApis } from '../../charts/apis.ts'
+import { listOpenApis } from '../../snapshot/add-on-apis.ts'
 import { type Scenario, withGuesses } from '../../targets/scenario.ts'
 import type { QueryContext } from '../context.ts'
 import type { Row } from '../rows.ts'
-import { listOpenApis, varyRow } from './build.ts'
+import { varyRow } from './build.ts'
 import { extendRowName, type NamedScenario, type Trial, toTrial } from './trials.ts'
 
 export const guessAddOnApis = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> =>

@@ -2,8 +2,9 @@
 
 import { completedTask, concatTask, type Task } from '../../../base/task.ts'
 import { type ChartTarget, isChart, toReleaseOptions, withValuesFiles } from '../../charts/chart-target.ts'
-import { installedChartOf, installRelease } from '../../charts/install.ts'
+import { installedChartOf } from '../../charts/install.ts'
 import { resolvePath } from '../../files/paths.ts'
+import { withApis } from '../../snapshot/add-on-apis.ts'
 import { type Snapshot, withDiscoveredTargets } from '../../snapshot/snapshot.ts'
 import { addTarget, type JoinedTargets, joinTargets } from '../../target-selection/joined-targets.ts'
 import { renderAgain } from '../../target-selection/rendered-charts.ts'
@@ -116,39 +117,6 @@ function withoutRoot(target: Target, root: string | undefined): Target[] {
 export function* listUnusedComponents(snapshot: Snapshot): Task<Target[]> {
   return (yield* snapshot.targets()).built.filter(target => !isEnabled(target) && !standsAlone(target))
 }
-
-/** Lists the APIs that a target's charts look for, if nothing states which the cluster has. */
-export const listOpenApis = (target: Target): readonly string[] =>
-  isChart(target) && target.apiVersions !== undefined
-    ? []
-    : (target.releases ?? []).flatMap(({ absentPolicyApis }) => absentPolicyApis)
-
-/** A new rendering lacks the patches of its installer, so it only replaces the objects that the APIs change. */
-function* withApis(target: Target, apis: readonly string[], { project }: Snapshot): Task<Target> {
-  if (!listOpenApis(target).some(api => apis.includes(api))) return target
-  if (isChart(target)) return yield* target.withApis(apis)
-  let { resources } = target
-  for (const installed of target.releases ?? []) {
-    const { chart, release, absentPolicyApis } = installed
-    if (!absentPolicyApis.some(api => apis.includes(api))) continue
-    const render = (added: readonly string[]) =>
-      installRelease(chart, { ...release, apis: [...(release.apis ?? []), ...added] }, project().fileAt)
-    const before = new Set((yield* render([])).resources.map(readRenderedText))
-    const after = (yield* render(apis)).resources
-    const kept = new Set(after.map(readRenderedText))
-    const isRemoved = (resource: Resource) =>
-      installedChartOf(resource.object) === installed &&
-      before.has(readRenderedText(resource)) &&
-      !kept.has(readRenderedText(resource))
-    resources = [
-      ...resources.filter(resource => !isRemoved(resource)),
-      ...after.filter(resource => !before.has(readRenderedText(resource))),
-    ]
-  }
-  return { ...target, resources }
-}
-
-const readRenderedText = ({ object }: Resource): string => object.document.text
 
 /** A command is often only for development, and someone passes values-prod.yaml by hand. That file goes on top of its values. */
 function* withFurtherValues<T>(

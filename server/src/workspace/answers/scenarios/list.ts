@@ -53,7 +53,8 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   if (!hasOneVerdict(context, rows)) return context
 
   const shown = chooseShownRow(rows, context)
-  const known = (query.type === 'list' ? moveToFront(rows, row => row === shown) : rows).map(({ value }) => value)
+  const known = query.type === 'list' ? moveToFront(rows, row => row === shown) : rows
+  const { value } = known[0] as Row<T>
   const differing: TriedScenario<T>[] = []
   let isComplete = selection.isComplete
   for (const listTrials of lists) {
@@ -61,11 +62,11 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
     const forRows = tried.filter(({ effect }) => effect !== 'note')
     if (forRows.some(({ effect }) => effect)) differing.push(...forRows)
     // The answer to a request is now a table, and a longer one would not help. A list needs the entries of all scenarios.
-    if (differing.length > 0 && isAccessQuery(query)) return addRows(context, differing, known[0] as T)
+    if (differing.length > 0 && isAccessQuery(query)) return addRows(context, differing, value)
     isComplete &&= untried === 0
   }
   const searched = { ...context, selection: { ...selection, isComplete } }
-  return differing.length > 0 ? addRows(searched, differing, known[0] as T) : searched
+  return differing.length > 0 ? addRows(searched, differing, value) : searched
 }
 
 function hasOneVerdict<T>({ query }: QueryContext<T>, rows: readonly Row<T>[]): boolean {
@@ -106,10 +107,10 @@ function addRows<T>(context: QueryContext<T>, tried: readonly TriedScenario<T>[]
   const agreeing = listClusters(each => !each.effect && isListed(each))
   const rows = new Map<JoinedTargets, ScenarioRow>()
   for (const each of scenarios.filter(isListed)) {
-    const { cluster, title: name, effect, original, scenario } = each
+    const { cluster, title: name, effect, original, scenario, absent } = each
     const { remedy, onlyDenies } = effectsOf(each)
     if (original) rows.set(original.cluster, { name: original.name })
-    rows.set(cluster, { name, isAdded: true, scenario, onlyDenies, remedy: effect && remedy })
+    rows.set(cluster, { name, isAdded: true, scenario, onlyDenies, absent, remedy: effect && remedy })
   }
   // A list is for the default values. And one values file that allows a request does not lead several that deny it.
   const startsWithDefault = !isAccessQuery(query) || (!query.isAllowed(known) && agreeing.length > first.length)

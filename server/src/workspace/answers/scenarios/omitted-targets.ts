@@ -80,7 +80,7 @@ export function* tryOmittedTargets<T>(context: QueryContext<T>, rows: readonly R
   )
   const { tried, untried } = yield* runTrials(
     context,
-    rows.flatMap(({ values }) => values),
+    rows.flatMap(({ cluster, values }) => values.map(value => ({ cluster, value }))),
     trials,
   )
   const isUnread = (target: Target, i: number) =>

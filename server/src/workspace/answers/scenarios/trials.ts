@@ -19,6 +19,8 @@ export interface NamedScenario {
   scenario: Scenario
   /** The name of its row, or what a note says after "With". A row without one is named after its targets. */
   title?: string
+  /** The name of what it leaves out. */
+  absent?: string
   /** The row that it varies, with a name that states the original guess: "charts/shop with the default values". */
   original?: Pick<Row<unknown>, 'cluster' | 'name'>
 }
@@ -39,7 +41,7 @@ interface Effects {
   afterCross?: Effect
   /** True if a scenario also counts when it has no verdict. */
   countsUnknown?: boolean
-  /** True if a list ignores what else it allows, so that no policy drops out. */
+  /** True if what else it allows is ignored, so that no policy drops out. */
   onlyDenies?: boolean
   remedy?: Remedy
 }
@@ -113,14 +115,14 @@ export interface TriedScenario<T> extends NamedScenario, Omit<Row<T>, 'name'> {
 /** Keeps the first scenario of each trial that differs from the `known` results, or else its first. `untried` counts the trials beyond the cap. */
 export function* runTrials<T>(
   context: QueryContext<T>,
-  known: readonly T[],
+  known: readonly Result<T>[],
   trials: readonly Trial[],
 ): Task<{ tried: TriedScenario<T>[]; untried: number }> {
   const tried = yield* concatTask(trials.slice(0, INPUT_LIMITS.scenarios), function* (trial) {
     const agreeing: TriedScenario<T>[] = []
     for (const named of yield* trial()) {
       const result = yield* context.ask(yield* buildScenario(context, named.scenario))
-      const effect = yield* chooseEffect(EFFECTS[named.type], result.value, known, context.query)
+      const effect = yield* chooseEffect(EFFECTS[named.type], result, known, context.query)
       if (effect) return [{ ...named, ...result, effect }]
       // A guess that could not be applied leaves the row as it was.
       if (result.cluster !== named.original?.cluster) agreeing.push({ ...named, ...result, effect })
@@ -130,15 +132,28 @@ export function* runTrials<T>(
   return { tried, untried: Math.max(trials.length - INPUT_LIMITS.scenarios, 0) }
 }
 
+type Result<T> = Pick<Row<T>, 'cluster' | 'value'>
+
+/** Two lists are compared by the ends that they share, so only the row that a scenario varies can show that nothing differs. */
+function findClosest<T>(known: readonly Result<T>[], { cluster }: Result<T>): Result<T> | undefined {
+  const paths = new Set(cluster.targets.map(({ path }) => path))
+  const countShared = (row: Result<T>) => row.cluster.targets.filter(({ path }) => paths.has(path)).length
+  return known.toSorted((a, b) => countShared(b) - countShared(a))[0]
+}
+
 function* chooseEffect<T>(
   effects: Effects,
-  value: T,
-  known: readonly T[],
+  result: Result<T>,
+  knownResults: readonly Result<T>[],
   query: SnapshotQuery<T>,
 ): Task<Effect | undefined> {
-  for (const each of known) if (yield* hasSameOutcome(query, each, value)) return undefined
-  if (query.type === 'list' && effects.onlyDenies && query.deniesEntry)
-    return (yield* query.deniesEntry(known[0] as T, value)) ? effects.afterTick : undefined
+  const { value } = result
+  const known = knownResults.map(each => each.value)
+  if (known.some(each => query.isSame(each, value))) return undefined
+  const closest = findClosest(knownResults, result)
+  if (closest && (yield* hasSameOutcome(query, closest.value, value))) return undefined
+  if (closest && effects.onlyDenies && query.deniesMore && !(yield* query.deniesMore(closest.value, value)))
+    return undefined
   if (!isAccessQuery(query)) return effects.afterTick
   const word = query.verdictWordOf(value)
   // For a path to cluster-admin, "depends" is a possible path, which the list of all paths also shows.
@@ -161,7 +176,7 @@ export function* describeScenarios<T>(
 ): Task<ScenarioNote[]> {
   const { query } = context
   const trials = candidates.map(candidate => toTrial({ ...candidate, type: 'not installed' }))
-  return (yield* runTrials(context, [row.value], trials)).tried.flatMap(({ effect, title, value, scenario }) => {
+  return (yield* runTrials(context, [row], trials)).tried.flatMap(({ effect, title, value, scenario }) => {
     const guess = scenario.guesses.at(-1)
     const toggle = guess?.type === 'toggle' ? { target: guess.target, set: guess.set } : undefined
     return effect && isAccessQuery(query) ? { text: `With ${title}: ${query.verdictWordOf(value)}`, toggle } : []
