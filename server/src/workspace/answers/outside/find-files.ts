@@ -4,7 +4,6 @@ import {
   CHART_FILE,
   fileNameOfPath,
   folderOfPath,
-  isChartFile,
   isKustomization,
   isManifestFileName,
   isTerraformModuleFile,
@@ -15,8 +14,8 @@ import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import { formatKindAndName } from '../../../objects/changes.ts'
 import { isChart } from '../../charts/chart-target.ts'
-import { isYamlPath, listPossibleValuesFiles } from '../../dependents/references.ts'
-import { hasNameAsWords, isInsideFolder, joinPath, listAncestorFolders, listPathPrefixes } from '../../files/paths.ts'
+import { isYamlPath } from '../../dependents/references.ts'
+import { isInsideFolder, joinPath, listPathPrefixes } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import { isAccountOrPods } from '../../target-selection/query.ts'
 import { appliedObjects } from '../../targets/target.ts'
@@ -31,6 +30,7 @@ import {
   type Search,
 } from './policy-finders.ts'
 import {
+  findOutsideValues,
   isApplicationFile,
   isInstallerFile,
   listBuilders,
@@ -98,25 +98,15 @@ function createPolicyFinder<T>({ row, surroundings, rowPaths }: Search<T>, finde
 const listChartFolders = <T>({ row, surroundings }: Search<T>): string[] =>
   row.cluster.targets.filter(isChart).flatMap(({ chart }) => surroundings.workTree.nameOf(chart.folder || '.') ?? [])
 
-/** Finds the files that fit a chart of the row. The other charts that they can be meant for come along, without their templates. */
+/** The other charts that a values file can be meant for come along, without their templates. */
 function findValuesFiles<T>(search: Search<T>): SourceFile[] {
-  const { files, outside } = search.surroundings
-  const folders = listChartFolders(search)
-  if (folders.length === 0) return []
-  const charts = new Set([...files.keys()].filter(isChartFile).map(folderOfPath))
-  const chartFiles = search.rowPaths.flatMap(path => files.get(path) ?? [])
-  const valuesFiles = listPossibleValuesFiles(chartFiles, {
-    files: new Map(outside.map(file => [file.path, file])),
-    charts,
-  })
-  const mayOwn = (folder: string) => (file: SourceFile) =>
-    hasNameAsWords(file.path, fileNameOfPath(folder)) ||
-    listAncestorFolders(file.path).some(near => isInsideFolder(folder, near) && !isInsideFolder(folders[0] ?? '', near))
-  const rivals = [...charts].filter(folder => !folders.includes(folder) && valuesFiles.some(mayOwn(folder)))
-  const ofRivals = rivals.flatMap(folder =>
-    [CHART_FILE, 'values.yaml'].flatMap(name => files.get(joinPath(folder, name)) ?? []),
-  )
-  return [...valuesFiles, ...ofRivals]
+  const { surroundings, rowPaths } = search
+  return findOutsideValues(listChartFolders(search), rowPaths, surroundings).flatMap(({ file, otherOwners }) => [
+    file,
+    ...otherOwners.flatMap(folder =>
+      [CHART_FILE, 'values.yaml'].flatMap(name => surroundings.files.get(joinPath(folder, name)) ?? []),
+    ),
+  ])
 }
 
 /** Another environment has a file of the same name with the same account or workload. Without it, its policies would join the row. */
@@ -130,7 +120,7 @@ function findCopiesOfEnds<T>({ context: { query }, surroundings, rowPaths }: Sea
 }
 
 /** Lists what a file needs to be built. A kustomization only gets its own files, because its other resources have no policy for the row. */
-function listInputsOf(file: SourceFile, surroundings: Surroundings): SourceFile[] {
+export function listInputsOf(file: SourceFile, surroundings: Surroundings): SourceFile[] {
   const { files, folders, listNamedPaths } = surroundings
   const listBelow = (path: string): string[] => folders().get(path)?.flatMap(listBelow) ?? [path]
   const chart = findChartAround(file.path, surroundings)
@@ -151,7 +141,7 @@ function listInputsOf(file: SourceFile, surroundings: Surroundings): SourceFile[
 }
 
 /** The source of a Flux object says whether its path is in this repository. */
-const findSources = (builders: readonly SourceFile[], { outside }: Surroundings): SourceFile[] =>
+export const findSources = (builders: readonly SourceFile[], { outside }: Surroundings): SourceFile[] =>
   builders.some(({ text }) => text().includes('toolkit.fluxcd.io/v'))
     ? outside.filter(({ path, text }) => isYamlPath(path) && /^kind: GitRepository/m.test(text()))
     : []

@@ -12,9 +12,9 @@ import {
 } from '../../../base/file-names.ts'
 import { memoize, once } from '../../../base/memoize.ts'
 import { createSettingsLookup } from '../../dependents/configurations.ts'
-import { isYamlPath } from '../../dependents/references.ts'
+import { isYamlPath, listPossibleValuesFiles } from '../../dependents/references.ts'
 import { mayAffectInstallations } from '../../files/deployers.ts'
-import { isInsideFolder, joinPath, listAncestorFolders, listFolders } from '../../files/paths.ts'
+import { hasNameAsWords, isInsideFolder, joinPath, listAncestorFolders, listFolders } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import { fileOfText, withUri } from '../../files/source-file.ts'
 import type { WorkTree } from '../../files/work-tree.ts'
@@ -156,4 +156,24 @@ export function listInstallersOf(
   for (const { path } of installers)
     for (const caller of listCallers(isTerraformModuleFile(path) ? folderOfPath(path) : path)) installers.add(caller)
   return [...installers]
+}
+
+/** Finds the outside files whose keys fit these charts, each with the other charts that its name or place can mean. */
+export function findOutsideValues(
+  folders: readonly string[],
+  chartPaths: readonly string[],
+  { files, outside }: Surroundings,
+): { file: SourceFile; otherOwners: string[] }[] {
+  const [first] = folders
+  if (first === undefined) return []
+  const charts = new Set([...files.keys()].filter(isChartFile).map(folderOfPath))
+  const chartFiles = chartPaths.flatMap(path => files.get(path) ?? [])
+  const index = { files: new Map(outside.map(file => [file.path, file])), charts }
+  const mayOwn = ({ path }: SourceFile, folder: string) =>
+    hasNameAsWords(path, fileNameOfPath(folder)) ||
+    listAncestorFolders(path).some(near => isInsideFolder(folder, near) && !isInsideFolder(first, near))
+  return listPossibleValuesFiles(chartFiles, index).map(file => ({
+    file,
+    otherOwners: [...charts].filter(folder => !folders.includes(folder) && mayOwn(file, folder)),
+  }))
 }

@@ -1,0 +1,68 @@
+/** Finds by text the changed files outside of the passed paths that give values to their charts and modules. */
+
+import { fileNameOfPath, folderOfPath, isChartFile, isTerraformModuleFile } from '../../../base/file-names.ts'
+import { hasNameAsWords } from '../../files/paths.ts'
+import type { SourceFile } from '../../files/source-file.ts'
+import type { Snapshot } from '../../snapshot/snapshot.ts'
+import { findSources, listInputsOf } from './find-files.ts'
+import { findChartAround } from './policy-finders.ts'
+import {
+  findOutsideValues,
+  listBuilders,
+  listInstallersOf,
+  readSurroundings,
+  type Surroundings,
+} from './surroundings.ts'
+
+/** Returns the URIs of these files and of the installers that use them, or nothing if none of them has changed. */
+export function findChangedOutsideInputs(snapshot: Snapshot, isChanged: (uri: string) => boolean): string[] {
+  const passed = [...snapshot.files.values()]
+  const hasValues = (path: string) => isChartFile(path) || isTerraformModuleFile(path)
+  const surroundings = passed.some(({ path }) => hasValues(path)) ? snapshot.memo(readSurroundings) : undefined
+  if (!surroundings) return []
+  const { nameOf, uriOf } = surroundings.workTree
+  const changed = new Set(surroundings.outside.filter(({ path }) => isChanged(uriOf(path))))
+  if (changed.size === 0) return []
+  const paths = passed.flatMap(({ uri }) => nameOf(uri) ?? [])
+  const folders = [...new Set(paths.filter(hasValues).map(folderOfPath))]
+  const installers = listInstallersOf(folders, surroundings).filter(({ path }) => !isChartFile(path))
+  const inputs = [
+    ...installers,
+    ...listOverrides(installers, folders, surroundings),
+    ...listValues(paths, surroundings),
+  ]
+  const changedInputs = inputs.filter(file => changed.has(file))
+  if (changedInputs.length === 0) return []
+  const builders = listBuilders(
+    changedInputs.map(({ path }) => path),
+    surroundings,
+  ).filter(file => inputs.includes(file))
+  const needed = [...changedInputs, ...installers, ...builders, ...findSources(installers, surroundings)]
+  return Array.from(new Set(needed), ({ path }) => uriOf(path))
+}
+
+/** Lists the data files that the installers read, and the builds and patches around them that name one of the folders. */
+function listOverrides(
+  installers: readonly SourceFile[],
+  folders: readonly string[],
+  surroundings: Surroundings,
+): SourceFile[] {
+  const listInputs = (files: readonly SourceFile[]) => files.flatMap(file => listInputsOf(file, surroundings))
+  const isData = ({ path, text }: SourceFile) =>
+    findChartAround(path, surroundings) === undefined && !/^kind:/m.test(text())
+  const namesFolder = ({ text }: SourceFile) => folders.some(folder => text().includes(fileNameOfPath(folder)))
+  const builders = listBuilders(
+    installers.map(({ path }) => path),
+    surroundings,
+  )
+  return [...listInputs(installers).filter(isData), ...[...builders, ...listInputs(builders)].filter(namesFolder)]
+}
+
+function listValues(paths: readonly string[], surroundings: Surroundings): SourceFile[] {
+  const charts = paths.filter(isChartFile).map(folderOfPath)
+  const isNamedAfterChart = ({ path }: SourceFile) =>
+    charts.some(folder => hasNameAsWords(path, fileNameOfPath(folder)))
+  return findOutsideValues(charts, paths, surroundings).flatMap(({ file, otherOwners }) =>
+    otherOwners.length === 0 || isNamedAfterChart(file) ? file : [],
+  )
+}
