@@ -267,3 +267,26 @@ test('An entry of assumeEmpty has the path of a kustomization from the configura
   })
   assert.deepEqual(await editor.problems(`deploy/${CONFIG}`), [])
 })
+
+test('An expectation follows the files of another configuration that change its verdict', async () => {
+  const policy = (namespace: string) => `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: closed, namespace: ${namespace}}
+spec: {podSelector: {}, policyTypes: [Ingress]}
+`
+  const pod = (name: string) => `apiVersion: v1
+kind: Pod
+metadata: {name: ${name}, namespace: lab}
+spec: {containers: [{name: main, image: "example.com/app:1"}]}
+`
+  const editor = await openChart({
+    '.git/HEAD': '',
+    [`apps/${CONFIG}`]: 'expect:\n  - lab/web -> lab/db 80 => allowed\n',
+    'apps/pods.yaml': [pod('web'), pod('db')].join('---\n'),
+    [`platform/${CONFIG}`]: 'presets: [security]\n',
+    'platform/policy.yaml': policy('mail'),
+  })
+  assert.deepEqual(await editor.problems(`apps/${CONFIG}`), [])
+  await editor.save('platform/policy.yaml', policy('lab'))
+  assert.deepEqual(await editor.problems(`apps/${CONFIG}`), ['2 expect/unmet'])
+})

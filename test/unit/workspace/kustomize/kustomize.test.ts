@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, explain, permissions, reach, whoMay } from '../../../../server/src/index.ts'
-import { splitPageNotes } from '../../../../server/src/output/connections/picture/notes.ts'
 import { isThorough } from '../../../support/amount.ts'
 
 /** The errors and warnings of the files, with the file and rule of each. */
@@ -236,8 +235,8 @@ spec: { podSelector: { matchLabels: { app: web } } }
     const all = textsOf({ ...base, ...files })
     assert.deepEqual(permissions(all, { user: 'system:serviceaccount:storage:operator' }).dependsOn, [])
     assert.deepEqual(whoMay(all, 'list pods -n web').dependsOn, ['whether prod is applied'])
-    assert.deepEqual(reach(all).notes, ['This list is for prod. Not shown: test'])
-    assert.deepEqual(splitPageNotes(reach(all), []).targetNotes, reach(all).notes)
+    // Both overlays only close the pods that their policy selects.
+    assert.deepEqual(reach(all).dependsOn, [])
   })
   it('are written as in the file in problems and suggestions', () => {
     const typo = OPERATOR.replace('name: reader }\nsubjects', 'name: raeder }\nsubjects')

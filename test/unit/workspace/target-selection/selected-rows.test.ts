@@ -213,7 +213,10 @@ describe('the release of a chart', () => {
 
 test('a list of connections names a chart that no Flux cluster installs', () => {
   const files = { ...fluxCluster('prod', PODS + denyAll('shop/deny')), ...chart('tool', workload('tool')) }
-  assert.deepEqual(reach(toSources(files)).notShown, ['tool'])
+  assert.deepEqual(
+    reach(toSources(files)).workloadsElsewhere?.map(({ installations }) => installations),
+    [['tool']],
+  )
 })
 
 test('a list for a namespace is about all targets, unlike a list for a workload', () => {
