@@ -6,7 +6,7 @@ import { createRepositoryBudget } from '../../server/src/helm/model/repository-b
 import type { ChartFile } from '../../server/src/helm/model/types.ts'
 import { loadHelmChart, renderChart } from '../../server/src/helm/render/chart.ts'
 import { readHelmfiles } from '../../server/src/installers/helmfile/read-helmfiles.ts'
-import type { Installation, InstalledRelease, InstallerFiles } from '../../server/src/installers/installation.ts'
+import type { InstalledRelease, InstallerFiles, InstallPlan } from '../../server/src/installers/plan.ts'
 import { joinPath } from '../../server/src/workspace/files/paths.ts'
 import { chartYaml, objectsIn } from './helm/charts.ts'
 import type { HelmfileCase } from './helmfile-cases.ts'
@@ -41,14 +41,14 @@ export function renderEcho({ name = 'unknown', namespace = 'default', values }: 
   return rendering?.outputs.map(({ text }) => text) ?? []
 }
 
-export const readTexts = (texts: Record<string, string>): Installation[] =>
+export const readTexts = (texts: Record<string, string>): InstallPlan[] =>
   readHelmfiles(toInstallerFiles(toFiles({ ...texts, ...ECHO_CHART })))
 
 /** The objects of the enabled releases of a case's environment. */
 export function renderCase({ files, environment }: HelmfileCase): string[] {
   const [root] = Object.keys(files)
-  const installation = readTexts(files).find(({ name }) => name === (environment ? `${root}@${environment}` : root))
-  assert.ok(installation)
-  assert.deepEqual([...installation.unread, ...installation.releases.flatMap(({ unknown }) => unknown)], [])
-  return objectsIn(installation.releases.filter(({ isDisabled }) => !isDisabled).flatMap(renderEcho))
+  const plan = readTexts(files).find(({ name }) => name === (environment ? `${root}@${environment}` : root))
+  assert.ok(plan)
+  assert.deepEqual([...plan.unread, ...plan.releases.flatMap(({ unknown }) => unknown)], [])
+  return objectsIn(plan.releases.filter(({ isDisabled }) => !isDisabled).flatMap(renderEcho))
 }

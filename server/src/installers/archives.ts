@@ -3,7 +3,7 @@
 import { fileNameOfPath, folderOfPath, isArchive } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { canBecomeText, PLACEHOLDER } from '../yaml/placeholder.ts'
-import type { ArchiveReference, InstallerFiles } from './installation.ts'
+import type { ArchiveReference, InstallerFiles } from './plan.ts'
 
 export const listArchives = memoizeByObject(({ files }: InstallerFiles) =>
   files

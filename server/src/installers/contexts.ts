@@ -2,20 +2,20 @@
 
 import { groupBy } from '../base/group-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
-import type { Installation, InstalledRelease } from './installation.ts'
+import type { InstalledRelease, InstallPlan } from './plan.ts'
 
 /**
- * Returns one installation for each context. The releases without a known context go to the current one, which can be
- * any of the others. So they are an installation of their own, and also join each context: "helmfile.yaml@east+current".
+ * Returns one plan for each context. The releases without a known context go to the current one, which can be
+ * any of the others. So they are a plan of their own, and also join each context: "helmfile.yaml@east+current".
  */
-export function splitByContext(installation: Installation): Installation[] {
-  const { name, alternatives = name, releases } = installation
+export function splitByContext(plan: InstallPlan): InstallPlan[] {
+  const { name, alternatives = name, releases } = plan
   const byContext = groupBy(releases, ({ context }) => context)
-  if (byContext.size < 2) return [installation]
-  if (byContext.size > INPUT_LIMITS.installers.variants) return [withUnknownClusters(installation)]
+  if (byContext.size < 2) return [plan]
+  if (byContext.size > INPUT_LIMITS.installers.variants) return [withUnknownClusters(plan)]
   const ofCurrent = byContext.get(undefined) ?? []
-  const toPart = (suffix: string, ownReleases: readonly InstalledRelease[]): Installation => ({
-    ...installation,
+  const toPart = (suffix: string, ownReleases: readonly InstalledRelease[]): InstallPlan => ({
+    ...plan,
     name: name + suffix,
     alternatives,
     releases: ownReleases,
@@ -27,9 +27,9 @@ export function splitByContext(installation: Installation): Installation[] {
   })
 }
 
-const withUnknownClusters = (installation: Installation): Installation => ({
-  ...installation,
-  releases: installation.releases.map(release => ({
+const withUnknownClusters = (plan: InstallPlan): InstallPlan => ({
+  ...plan,
+  releases: plan.releases.map(release => ({
     ...release,
     unknown: [
       ...release.unknown,

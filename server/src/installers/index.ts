@@ -1,19 +1,19 @@
 import { readHelmCommands } from './commands/read-commands.ts'
 import { readHelmfiles } from './helmfile/read-helmfiles.ts'
-import type { LazyInstallerReader } from './installation.ts'
 import { readOtherTools } from './other-tools.ts'
+import type { LazyInstallerReader } from './plan.ts'
 import { listSkippedInstallers } from './skipped-files.ts'
 import { readTerraform } from './terraform/read-terraform.ts'
 
-/** Numbers the installations that have the same name. */
+/** Numbers the plans that have the same name. */
 const withUniqueNames = (read: LazyInstallerReader): LazyInstallerReader =>
   function* (files) {
     const names = new Set<string>()
-    for (const installation of read(files)) {
-      let { name } = installation
-      for (let count = 2; names.has(name); count++) name = `${installation.name}#${count}`
+    for (const plan of read(files)) {
+      let { name } = plan
+      for (let count = 2; names.has(name); count++) name = `${plan.name}#${count}`
       names.add(name)
-      yield name === installation.name ? installation : { ...installation, name }
+      yield name === plan.name ? plan : { ...plan, name }
     }
   }
 

@@ -7,7 +7,7 @@ import { spendSteps } from '../helm/model/failure.ts'
 import type { ChartFile } from '../helm/model/types.ts'
 import { canBecomeText, PLACEHOLDER } from '../yaml/placeholder.ts'
 import { listArchives, toArchiveReference } from './archives.ts'
-import type { ArchiveReference, InstallerFiles } from './installation.ts'
+import type { ArchiveReference, InstallerFiles } from './plan.ts'
 
 export const folderOf = (path: string): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
 export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)

@@ -7,12 +7,12 @@ import type { ChartFile } from '../helm/model/types.ts'
 import { parseStream } from '../yaml/parse/stream.ts'
 import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
 import { listEvaluatedFiles } from './commands/read-commands.ts'
-import type { Installation, InstalledRelease, InstallerFiles, InstallerReader } from './installation.ts'
 import { listKeysOfValues } from './other-tools/keys.ts'
 import { PIPELINE_TOOLS } from './other-tools/pipelines.ts'
 import { TILT } from './other-tools/tilt.ts'
 import type { UnevaluatedTool, WrittenRelease } from './other-tools/tool.ts'
 import { YAML_TOOLS } from './other-tools/yaml-tools.ts'
+import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan } from './plan.ts'
 import { blankCommentLines } from './unevaluated-text.ts'
 import { findMentionedCharts } from './unread-releases.ts'
 
@@ -35,7 +35,7 @@ export const readOtherTools: InstallerReader = files =>
   files.files.flatMap(file => {
     const toolFiles = listEvaluatedFiles(files).has(file) ? [] : readToolFile(file)
     const localReleases = toolFiles.flatMap(toolFile => listLocalReleases(toolFile, files))
-    return toInstallation(file, localReleases) ?? []
+    return toPlan(file, localReleases) ?? []
   })
 
 /** A file can be of two tools, as a Drone pipeline with a plugin and a helm command is. */
@@ -48,7 +48,7 @@ const readToolFile = memoizeByObject((file: ChartFile): ToolFile[] => {
   }))
 })
 
-function toInstallation(file: ChartFile, localReleases: readonly LocalRelease[]): Installation | undefined {
+function toPlan(file: ChartFile, localReleases: readonly LocalRelease[]): InstallPlan | undefined {
   const [first] = localReleases
   if (!first) return undefined
   // Profiles and environments repeat a release with other values. Its copies must not conflict in one cluster.

@@ -4,7 +4,7 @@ import { distinctBy } from '../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { isDeepEqual, isDict, type Value } from '../helm/model/value.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import type { Unknown } from './installation.ts'
+import type { Unknown } from './plan.ts'
 
 /** Chooses the outcome of an unknown condition. `site` identifies its place in a template. */
 export type Decide = (site: string) => boolean

@@ -2,7 +2,7 @@
 
 import { fileNameOfPath } from '../base/file-names.ts'
 import type { ChartFile } from '../helm/model/types.ts'
-import type { InstalledRelease, Unknown } from './installation.ts'
+import type { InstalledRelease, Unknown } from './plan.ts'
 
 /** The charts whose folder's name is a word of a text that cannot be evaluated, or ends a path in it. */
 export function findMentionedCharts(text: string, chartFolders: Iterable<string>): string[] {

@@ -6,7 +6,7 @@ import { applySetArgument, mergeValueLayers } from '../helm/model/read-values.ts
 import type { ValuesLayer } from '../helm/model/types.ts'
 import type { Dict } from '../helm/model/value.ts'
 import { attempt } from './attempt.ts'
-import type { Unknown } from './installation.ts'
+import type { Unknown } from './plan.ts'
 
 /** What one item of a release adds. */
 export interface ValuesSource {

@@ -24,7 +24,7 @@ import {
 } from './charts/chart-target.ts'
 import { type CheckedRelease, listCheckedReleases, listSwitchedTemplates } from './charts/checked-release.ts'
 import { listDocumentObjects } from './files/source-file.ts'
-import { findApplicationObjects } from './installations/read-applications.ts'
+import { findApplicationObjects } from './installed/read-applications.ts'
 import { withHash } from './kustomize/output.ts'
 import { hasPatchDirective } from './project/directives.ts'
 import type { Cluster } from './snapshot/cluster.ts'

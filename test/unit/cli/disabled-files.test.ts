@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { type Files, runWith } from '../../support/cli/in-process.ts'
-import { flux } from '../workspace/installations/files.ts'
+import { flux } from '../workspace/installed/files.ts'
 
 const policy = (port: number, name: string) =>
   `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: ${name}}\nspec: {podSelector: {}, ingress: [{ports: [{port: ${port}}]}]}\n`

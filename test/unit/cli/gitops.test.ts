@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { folderWith, runIn, runWith } from '../../support/cli/in-process.ts'
-import { binding, CHART, flux, helmRelease, join } from '../workspace/installations/files.ts'
+import { binding, CHART, flux, helmRelease, join } from '../workspace/installed/files.ts'
 
 const HOME = { 'home/sync.yaml': flux('apps', './apps') }
 

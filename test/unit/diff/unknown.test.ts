@@ -14,7 +14,7 @@ import {
   join,
   object,
   textsOf,
-} from '../workspace/installations/files.ts'
+} from '../workspace/installed/files.ts'
 
 const RBAC = 'rbac.authorization.k8s.io/v1'
 const role = (resource: string) =>

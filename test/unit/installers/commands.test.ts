@@ -201,9 +201,9 @@ describe('helm commands', () => {
   })
 
   it('limits the combinations', () => {
-    const installations = read(SCRIPT, HELM + [...'ABCDEFG'].map(name => ` -f env/$${name}.yaml`).join(''))
-    expect(installations.length).toBeLessThanOrEqual(32)
-    expect(new Set(installations.map(({ name }) => name)).size).toBe(installations.length)
+    const plans = read(SCRIPT, HELM + [...'ABCDEFG'].map(name => ` -f env/$${name}.yaml`).join(''))
+    expect(plans.length).toBeLessThanOrEqual(32)
+    expect(new Set(plans.map(({ name }) => name)).size).toBe(plans.length)
   })
 
   it.each([
@@ -280,8 +280,8 @@ describe('limits', () => {
   })
 
   it('reports a script that is nested too deeply', () => {
-    const [installation] = read(SCRIPT, `${'{ '.repeat(depth + 2)}${HELM}${'; }'.repeat(depth + 2)}`)
-    expect(installation?.unread).toHaveLength(1)
+    const [plan] = read(SCRIPT, `${'{ '.repeat(depth + 2)}${HELM}${'; }'.repeat(depth + 2)}`)
+    expect(plan?.unread).toHaveLength(1)
   })
 
   it('treats a very long value as unknown', () => {
@@ -312,8 +312,8 @@ describe('an assignment that may not run is not certain', () => {
     ['a return in a loop', 'f() { for i in 1 2; do x && return; done; N=b; }\nf'],
     ['a conditional break', 'for i in a b; do N=$i; x && break; done'],
   ])('%s', (_, text) => {
-    const installations = read(SCRIPT, `N=a\n${text}\n${HELM} -n $N`)
-    expect(installations.map(({ releases }) => releases[0]?.namespace).sort()).toEqual(['a', 'b'])
+    const plans = read(SCRIPT, `N=a\n${text}\n${HELM} -n $N`)
+    expect(plans.map(({ releases }) => releases[0]?.namespace).sort()).toEqual(['a', 'b'])
   })
 
   it('is certain again after the function', () => {

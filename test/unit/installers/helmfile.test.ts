@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { readHelmfiles } from '../../../server/src/installers/helmfile/read-helmfiles.ts'
-import type { InstalledRelease } from '../../../server/src/installers/installation.ts'
+import type { InstalledRelease } from '../../../server/src/installers/plan.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { mutated } from '../../fuzz/mutators.ts'
 import { runsOf, seed } from '../../support/amount.ts'
@@ -14,7 +14,7 @@ const ROOT = 'helmfile.yaml.gotmpl'
 const WEB = 'releases:\n- name: web\n  chart: ./shop\n'
 
 function readRelease(helmfile: string, files: Record<string, string> = {}): InstalledRelease {
-  const releases = readTexts({ [ROOT]: helmfile, ...files }).flatMap(installation => installation.releases)
+  const releases = readTexts({ [ROOT]: helmfile, ...files }).flatMap(plan => plan.releases)
   assert.ok(releases[0] && releases.length === 1, `${releases.length} releases`)
   return releases[0]
 }
@@ -129,7 +129,7 @@ describe('charts', () => {
     ))
 })
 
-describe('installations', () => {
+describe('plans', () => {
   const FILES = {
     [ROOT]: `bases: [envs.yaml]\n---\n${WEB}  values: ["{{ .Environment.Name }}.yaml", all.yaml, v.gotmpl]`,
     'envs.yaml': 'environments: {dev: {}, prod: {}}',
@@ -148,9 +148,9 @@ describe('installations', () => {
     ))
 
   test('an included helmfile is not a root', () => {
-    const installations = readTexts({ 'a/helmfile.yaml': '', 'z/helmfile.yaml': 'helmfiles: [../a/helmfile.yaml]' })
+    const plans = readTexts({ 'a/helmfile.yaml': '', 'z/helmfile.yaml': 'helmfiles: [../a/helmfile.yaml]' })
     assert.deepEqual(
-      installations.map(({ name }) => name),
+      plans.map(({ name }) => name),
       ['z/helmfile.yaml'],
     )
   })
@@ -187,9 +187,9 @@ describe('helmfiles that cannot be evaluated', () => {
     ['aliases that double', `a0: &a0 1\n${bomb}\n${WEB}`, ':10'],
   ])('%s', (_, text, line) => {
     const title = `${ROOT}${line}, which cannot be evaluated`
-    const [installation] = readTexts({ [ROOT]: text })
+    const [plan] = readTexts({ [ROOT]: text })
     assert.deepEqual(
-      installation?.unread.map(unknown => unknown.title),
+      plan?.unread.map(unknown => unknown.title),
       [title],
     )
     const { name, chart, unknown } = readRelease(text)
@@ -197,8 +197,8 @@ describe('helmfiles that cannot be evaluated', () => {
   })
 
   test('a remote child leaves the other releases known', () => {
-    const [installation] = readTexts({ [ROOT]: `helmfiles: ["git::https://example.com/a"]\n${WEB}` })
-    assert.deepEqual([installation?.unread.length, installation?.releases.map(({ unknown }) => unknown)], [1, [[]]])
+    const [plan] = readTexts({ [ROOT]: `helmfiles: ["git::https://example.com/a"]\n${WEB}` })
+    assert.deepEqual([plan?.unread.length, plan?.releases.map(({ unknown }) => unknown)], [1, [[]]])
   })
 
   test('no prefix of a helmfile throws', () => {

@@ -49,12 +49,9 @@ test.each([
   ],
   ['Drone', '.drone.yml', drone('namespace: shop, values: "image.tag=$TAG", values_files: [prod.yaml]')],
 ])('%s installs a chart with unknown values in %s', (tool, path, text) => {
-  const [installation, ...others] = read(path, text)
-  assert.deepEqual(
-    [installation?.name, installation?.tool, installation?.inputs, others],
-    [path, tool, ['prod.yaml'], []],
-  )
-  const [release, ...otherReleases] = installation?.releases ?? []
+  const [plan, ...others] = read(path, text)
+  assert.deepEqual([plan?.name, plan?.tool, plan?.inputs, others], [path, tool, ['prod.yaml'], []])
+  const [release, ...otherReleases] = plan?.releases ?? []
   assert.ok(release && otherReleases.length === 0)
   const { chart, name, namespace, values, unknown, origin } = release
   assert.deepEqual([chart, name, namespace, values], [{ type: 'local', folder: 'chart' }, 'web', 'shop', []])
@@ -78,9 +75,9 @@ test.each([
 )
 
 test('a computed namespace is unknown', () => {
-  const [installation] = read('site.yml', ansible('chart_ref: chart, namespace: "{{ env }}", values: { a: 1 }'))
+  const [plan] = read('site.yml', ansible('chart_ref: chart, namespace: "{{ env }}", values: { a: 1 }'))
   assert.deepEqual(
-    installation?.releases.map(({ name, namespace }) => [name, namespace]),
+    plan?.releases.map(({ name, namespace }) => [name, namespace]),
     [['web', undefined]],
   )
 })
@@ -93,7 +90,7 @@ test.each([
   ['a removal', 'site.yml', ansible('chart_ref: chart, state: absent, values: { a: 1 }')],
   ['a remote chart', 'fleet.yaml', 'helm: { repo: https://example.com, chart: chart, values: { a: 1 } }'],
   ['a comment', 'Tiltfile', "# helm('chart', set=['a=1'])"],
-])('%s gives no installation', (_, path, text) => assert.deepEqual(read(path, text), []))
+])('%s gives no plan', (_, path, text) => assert.deepEqual(read(path, text), []))
 
 const HELM = 'helm upgrade --install web chart -n shop'
 const azure = (step: string) => `steps:\n  - ${step}\n`

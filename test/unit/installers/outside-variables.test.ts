@@ -24,9 +24,9 @@ const FROM_ENV =
 function readFingerprint(texts: Record<string, string>, value = 'a'): string | undefined {
   const filled = Object.entries(texts).map(([path, text]) => [path, text.replace('VALUE', value)])
   const files = toInstallerFiles(toFiles({ 'infra/main.tf': MAIN, ...Object.fromEntries(filled) }))
-  const [installation] = readTerraform({ ...files, hclParser })
-  assert.equal(installation?.releases.length, 1)
-  return installation.releases[0]?.placeholderSources
+  const [plan] = readTerraform({ ...files, hclParser })
+  assert.equal(plan?.releases.length, 1)
+  return plan.releases[0]?.placeholderSources
 }
 
 test.each<Record<string, string>>([

@@ -1,9 +1,9 @@
-/** Reads the helm commands in a small repository, and formats the installations. */
+/** Reads the helm commands in a small repository, and formats the plans. */
 
 import { posix } from 'node:path'
 import type { ValuesLayer } from '../../../server/src/helm/model/types.ts'
 import { INSTALLER_READERS } from '../../../server/src/installers/index.ts'
-import type { Installation, InstalledRelease, InstallerFiles } from '../../../server/src/installers/installation.ts'
+import type { InstalledRelease, InstallerFiles, InstallPlan } from '../../../server/src/installers/plan.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
@@ -12,7 +12,7 @@ export const WORKFLOW = '.github/workflows/cd.yaml'
 export const GITLAB = '.gitlab-ci.yml'
 export const HELM = 'helm upgrade -i app charts/app'
 
-export function read(path: string, text: string, others: Record<string, string> = {}): Installation[] {
+export function read(path: string, text: string, others: Record<string, string> = {}): InstallPlan[] {
   const texts = {
     'charts/app/Chart.yaml': 'name: app',
     'env/dev.yaml': '',

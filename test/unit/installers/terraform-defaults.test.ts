@@ -1,4 +1,4 @@
-/** The defaults of a root module are an installation, unless a required variable or every command rules them out. */
+/** The defaults of a root module are a plan, unless a required variable or every command rules them out. */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { loadHclParser } from '../../../server/src/hcl-parser/load.ts'
@@ -51,7 +51,7 @@ test.each<Record<string, string>>([
   { ...REQUIRED, 'a.sh': 'TF_VAR_team=a terraform apply' },
   { ...REQUIRED, 'infra/terraform.tfvars': 'team = "b"' },
   { ...REQUIRED, 'infra/override.tf': 'variable "team" { default = "b" }' },
-])('the defaults are an installation with %j', texts =>
+])('the defaults are a plan with %j', texts =>
   assert.deepEqual(listNames(toFiles({ ...MODULE, ...texts })), ['infra/main.tf', 'infra/main.tf@small']),
 )
 

@@ -14,8 +14,8 @@ const toRelease = (value: string) =>
   `resource "helm_release" "web" {\n  name = "web"\n  chart = "./shop"\n  values = [yamlencode({ a = ${value}\n})]\n}\n`
 
 function assertSurvives(text: string): void {
-  const installations = read({ 'main.tf': text })
-  assert.ok(installations.some(({ releases, unread }) => releases.length + unread.length > 0))
+  const plans = read({ 'main.tf': text })
+  assert.ok(plans.some(({ releases, unread }) => releases.length + unread.length > 0))
   assert.equal(read({ 'main.tf': toRelease('"${1}"') })[0]?.releases[0]?.name, 'web', 'the parser still works')
 }
 

@@ -10,8 +10,8 @@ import { toFiles, toInstallerFiles } from '../../support/helmfile.ts'
 const hclParser = await loadHclParser()
 
 function readSpec(text: string): unknown {
-  const [installation] = readTerraform({ ...toInstallerFiles(toFiles({ 'main.tf': text })), hclParser })
-  const content = installation?.manifests?.[0]?.content
+  const [plan] = readTerraform({ ...toInstallerFiles(toFiles({ 'main.tf': text })), hclParser })
+  const content = plan?.manifests?.[0]?.content
   assert.ok(content && 'text' in content)
   return parse(content.text).spec
 }

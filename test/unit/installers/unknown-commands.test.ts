@@ -92,9 +92,9 @@ describe('the texts that a diff compares', () => {
   const isChanged = (files: Record<string, string>): boolean => {
     const [before, after] = ['one', 'two'].map(value => {
       const texts = Object.entries(files).map(([path, text]) => [path, text.replace('VALUE', value)] as const)
-      const installations = read('other.txt', '', Object.fromEntries(texts))
-      expect(installations).not.toEqual([])
-      return JSON.stringify(installations.map(each => [each.calls, each.unread, each.releases.map(r => r.unknown)]))
+      const plans = read('other.txt', '', Object.fromEntries(texts))
+      expect(plans).not.toEqual([])
+      return JSON.stringify(plans.map(each => [each.calls, each.unread, each.releases.map(r => r.unknown)]))
     })
     return before !== after
   }

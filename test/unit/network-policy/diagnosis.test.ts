@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { withEdits } from '../../support/ranges.ts'
-import { type Files, helmRelease, join, object, open } from '../workspace/installations/files.ts'
+import { type Files, helmRelease, join, object, open } from '../workspace/installed/files.ts'
 
 const inShop = (apiVersion: string, kind: string, name: string, spec: string) =>
   object(apiVersion, kind, name, `spec: ${spec}`, 'namespace: shop')

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
 import { applyFixes } from '../../support/fixture.ts'
-import { helmRelease } from '../workspace/installations/files.ts'
+import { helmRelease } from '../workspace/installed/files.ts'
 
 const WEB = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web, namespace: shop, labels: {app: web}}'
 const TO_NAME = '{toFQDNs: [{matchName: pay.example.com}]}'

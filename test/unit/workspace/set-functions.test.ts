@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { NOWHERE } from '../../../server/src/helm/model/trace.ts'
 import { executeTemplate } from '../../../server/src/helm/template/execute.ts'
 import { parseTemplate } from '../../../server/src/helm/template/parse.ts'
-import { APPLICATION_SET_FUNCTIONS } from '../../../server/src/workspace/installations/set-functions.ts'
+import { APPLICATION_SET_FUNCTIONS } from '../../../server/src/workspace/installed/set-functions.ts'
 
 test.each([
   ['"_Team A.eu_" | normalize', 'team-a.eu'],

@@ -4,8 +4,8 @@ import type { SourceText } from '../../api/text.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../../workspace/files/deployers.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
-import { listNamedPaths, type NamedPath } from '../../workspace/installations/named-paths.ts'
-import { literalPathPart } from '../../workspace/installations/repository.ts'
+import { listNamedPaths, type NamedPath } from '../../workspace/installed/named-paths.ts'
+import { literalPathPart } from '../../workspace/installed/repository.ts'
 import { listReferencesOfFile } from '../input/build-files.ts'
 
 export interface Reference {

@@ -143,7 +143,7 @@ function discoverTargetDefinitions(group: FileGroup, given: CheckOptions): Targe
     ...built
       .filter(isEnabled)
       .flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
-    ...charts.map(({ definition, installation, path }) => (installation ? { kustomize: path } : definition)),
+    ...charts.map(({ definition, plan, path }) => (plan ? { kustomize: path } : definition)),
   ]
 }
 

@@ -10,7 +10,7 @@ import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { getDownloads } from '../../workspace/files/downloads.ts'
 import { listAncestorFolders, resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText, type SourceFile } from '../../workspace/files/source-file.ts'
-import { findEntryPoints } from '../../workspace/installations/entry-points.ts'
+import { findEntryPoints } from '../../workspace/installed/entry-points.ts'
 import { createBuildState, isEntryFile, readProject } from '../../workspace/project/project.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from '../arguments/command.ts'
 import { type BuildFiles, findBuildFiles, listChartFiles, listKustomizationFiles } from './build-files.ts'
@@ -99,7 +99,7 @@ const withObjects = memoizeByObject((file: SourceFile) =>
 )
 
 /**
- * Returns the manifests that the Flux or Argo CD installation in the folder `definition.kustomize` deploys; undefined
+ * Returns the manifests that the Flux or Argo CD entry point in the folder `definition.kustomize` deploys; undefined
  * if there is none. Its paths are relative to the repository root, so the whole repository is searched. `others` are
  * loaded without objects, as chart files or to show which paths exist.
  */
@@ -128,10 +128,10 @@ function findEntryPointFiles(definition: TargetDefinition, reader: ChartReader, 
     kubernetesVersion: toReleaseOptions({}).kubernetesVersion,
     structure: {},
   }
-  const { entryPoints: installations } = runSync(findEntryPoints(project, settings, createReuse()))
-  if (installations.length === 0) return undefined
+  const { entryPoints } = runSync(findEntryPoints(project, settings, createReuse()))
+  if (entryPoints.length === 0) return undefined
   const isDeployed = (file: SourceFile) =>
-    file.unreadReason === undefined && isManifest(file) && installations.some(target => target.files.has(file.path))
+    file.unreadReason === undefined && isManifest(file) && entryPoints.some(target => target.files.has(file.path))
   return {
     manifests: files.filter(isDeployed).map(({ uri }) => uri),
     others: files.filter(file => !isDeployed(file) || project.charts.isOfChart(file.path)),

@@ -11,7 +11,7 @@ import { formatKindAndName, type ObjectChanges, type Versions } from '../../obje
 import type { KubernetesObject } from '../../objects/object.ts'
 import { listRemoteDependencies, type RemoteDependency } from '../../workspace/charts/dependencies.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
-import { listSourceAddresses, type SourceAddress } from '../../workspace/installations/addresses.ts'
+import { listSourceAddresses, type SourceAddress } from '../../workspace/installed/addresses.ts'
 import { listHelmChartItems } from '../../workspace/project/generator-inputs.ts'
 import type { Kustomization } from '../../workspace/project/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'

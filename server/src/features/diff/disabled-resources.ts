@@ -7,8 +7,8 @@ import type { Task } from '../../base/task.ts'
 import { readWorkloadAccount } from '../../cluster/account-use.ts'
 import type { GapInput } from '../../cluster/gap.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import type { InstalledDeclaration } from '../../workspace/installations/find-installations.ts'
-import { isDecidingKind, readManifestObjects } from '../../workspace/installations/installed-manifests.ts'
+import type { InstalledDeclaration } from '../../workspace/installed/find-plans.ts'
+import { isDecidingKind, readManifestObjects } from '../../workspace/installed/installed-manifests.ts'
 import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findChangedInputKeys } from '../../workspace/targets/gap-inputs.ts'
@@ -37,8 +37,8 @@ export function* listDisabledResources(snapshots: Versions<Snapshot>): Task<NotC
   )
   const changed = [...findChanged('after', effects), ...findChanged('before', effects)]
   const { nameOf } = snapshots.after
-  return distinctBy(changed, ({ id }) => id).map(({ origin: { file, start }, installation }) => ({
-    target: nameOf(installation),
+  return distinctBy(changed, ({ id }) => id).map(({ origin: { file, start }, plan }) => ({
+    target: nameOf(plan),
     ...describeUncomparedLine(`${nameOf(file.path)}:${lineAt(lineStartsOf(file.text()), start) + 1}`, 'isOff'),
   }))
 }
@@ -70,9 +70,7 @@ function findEffect(resource: InstalledDeclaration, snapshot: Snapshot): Effect 
 
 /** Ignores a block that was only renamed or moved, and a new call of its module that also disables it. */
 function findChanged(version: Version, effects: Versions<readonly Effect[]>): InstalledDeclaration[] {
-  const byCall = mapVersions(side =>
-    groupBy(effects[side], ({ resource }) => `${resource.installation} ${resource.address}`),
-  )
+  const byCall = mapVersions(side => groupBy(effects[side], ({ resource }) => `${resource.plan} ${resource.address}`))
   const otherSignatures = new Set(effects[otherVersion(version)].map(({ signature }) => signature))
   const listInputs = (instances: readonly Effect[]) =>
     distinctBy(instances, ({ inputs }) => JSON.stringify(inputs)).flatMap(({ inputs }) => inputs)

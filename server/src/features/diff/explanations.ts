@@ -74,8 +74,7 @@ export function* createExplainer(fields: Omit<Context, 'allTargets' | 'installer
 }
 
 const listInstallers = memoizeByObject(
-  ({ built, charts }: Targets) =>
-    new Set([...built, ...charts].flatMap(({ installation }) => installation?.alternatives ?? [])),
+  ({ built, charts }: Targets) => new Set([...built, ...charts].flatMap(({ plan }) => plan?.alternatives ?? [])),
 )
 
 /** A plain file that stays as it is removes nothing, however the folders around it are grouped. */
@@ -135,9 +134,7 @@ function explainByLastApplication({ causes }: Draft, _: DiffEntry, { snapshots, 
 function explainByInstaller({ causes }: Draft, _: DiffEntry, { snapshots, comparison, installers }: Context) {
   const [{ version, object }] = causes
   const listOneSided = (side: Version) =>
-    comparison[side].filter(
-      ({ installation }) => installation && !installers[otherVersion(side)].has(installation.alternatives),
-    )
+    comparison[side].filter(({ plan }) => plan && !installers[otherVersion(side)].has(plan.alternatives))
   // Only a chart can have been installed by hand. Terraform's own objects come and go with their root module.
   if (isTerraformFile(object.uri)) return []
   const isOfInstaller = listOneSided(version).some(({ files }) => files.has(resolvePath(object.uri)))

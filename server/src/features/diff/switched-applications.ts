@@ -7,7 +7,7 @@ import { createObjectChanges, formatKindAndName, mapVersions, otherVersion, VERS
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf } from '../../workspace/files/deployers.ts'
 import { isInsideFolder, resolvePath } from '../../workspace/files/paths.ts'
-import type { NestedApplication, Root } from '../../workspace/installations/roots.ts'
+import type { NestedApplication, Root } from '../../workspace/installed/roots.ts'
 import type { Project } from '../../workspace/project/project.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'

@@ -10,7 +10,7 @@ export type Result = Value | Traced | undefined
 
 export const toPlainValue = (result: Result): Value => (isTraced(result) ? result.text : (result ?? null))
 
-/** Checks whether a value is unknown until installation. Random numbers are also represented as placeholder strings. */
+/** Checks whether a value is unknown until the chart is installed. Random numbers are also represented as placeholder strings. */
 export const isUnknownValue = (value: Value): boolean => typeof value === 'string' && hasPlaceholder(value)
 
 /** For functions whose result cannot be a placeholder. */

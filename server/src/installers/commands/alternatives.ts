@@ -7,7 +7,7 @@ import { memoizeByJson } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { splitByContext } from '../contexts.ts'
-import type { Installation, InstalledRelease, Unknown } from '../installation.ts'
+import type { InstalledRelease, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { omitOptionalArguments } from './optional-arguments.ts'
 import type { Paths } from './paths.ts'
@@ -167,7 +167,7 @@ function isShownByReleases(word: string, releases: readonly InstalledRelease[]):
   return texts.some(text => text?.includes(word))
 }
 
-function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile): Installation[] {
+function toPlans(job: Job, variants: readonly Variant[], file: ChartFile): InstallPlan[] {
   const fileCounts = groupBy(
     variants.flatMap(({ releases }) => releases),
     release => release.editableFile,
@@ -196,11 +196,11 @@ function toInstallations(job: Job, variants: readonly Variant[], file: ChartFile
   })
 }
 
-function addUnreadReleases(installation: Installation, text: string, paths: Paths): Installation {
-  const { file, releases, unread } = installation
-  if (releases.length > 0 || unread.length === 0) return installation
+function addUnreadReleases(plan: InstallPlan, text: string, paths: Paths): InstallPlan {
+  const { file, releases, unread } = plan
+  if (releases.length > 0 || unread.length === 0) return plan
   const folders = findMentionedCharts(text, paths.files.chartFolders)
-  return { ...installation, releases: folders.map(folder => toUnreadRelease(folder, file, unread)) }
+  return { ...plan, releases: folders.map(folder => toUnreadRelease(folder, file, unread)) }
 }
 
 export function readJobs(
@@ -208,13 +208,13 @@ export function readJobs(
   file: ChartFile,
   parts: readonly ChartFile[],
   paths: Paths,
-): Installation[] {
+): InstallPlan[] {
   const text = parts.map(part => part.text()).join('\n')
   const budget = new Budget(text.length)
   const symbolsFor = memoizeByJson((choices: Choices) => new Symbols(choices, budget))
-  const installations = jobs.flatMap((job): Installation[] => {
+  const plans = jobs.flatMap((job): InstallPlan[] => {
     try {
-      return toInstallations(job, explore(job, file, paths, symbolsFor), file)
+      return toPlans(job, explore(job, file, paths, symbolsFor), file)
     } catch (error) {
       // The budget throws this error, and so does a stack overflow in the parser.
       if (!(error instanceof RangeError)) throw error
@@ -223,5 +223,5 @@ export function readJobs(
       return [{ name: job.name, tool: 'helm', file, inputs, releases: [], unread }]
     }
   })
-  return installations.map(installation => addUnreadReleases(installation, text, paths)).flatMap(splitByContext)
+  return plans.map(plan => addUnreadReleases(plan, text, paths)).flatMap(splitByContext)
 }

@@ -7,7 +7,7 @@ import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-ch
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { listArchives, toArchiveReference } from '../archives.ts'
-import type { ChartReference } from '../installation.ts'
+import type { ChartReference } from '../plan.ts'
 import { indexFolders, matchCharts, toAbsolute } from './paths.ts'
 import type { Run } from './programs.ts'
 import { isKnown, MARKER, toPlaceholders } from './symbols.ts'

@@ -3,7 +3,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
-import type { InstallerFiles } from '../installation.ts'
+import type { InstallerFiles } from '../plan.ts'
 import { childAt, listItems, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import { rootOf } from './paths.ts'
 

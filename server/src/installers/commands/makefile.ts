@@ -96,7 +96,7 @@ export function listMakeJobs(file: ChartFile, paths: Paths): Job[] {
     scope.isolate(() => {
       for (const assignment of target.variables) assignMake(assignment, scope)
       runRecipe(name, target, file, scope, run)
-      // Prerequisites inherit the target's variables. Otherwise, their releases belong to their own installations.
+      // Prerequisites inherit the target's variables. Otherwise, their releases belong to their own plans.
       const inherits = target.variables.length > 0 && run.calls.length === 0
       if (!inherits && run.calls.length === 0) return
       const before = inherits ? run : { ...run, calls: [], written: new Map() }

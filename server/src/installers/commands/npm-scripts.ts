@@ -28,7 +28,7 @@ const toTargetName = (script: string): string => script.replaceAll(':', '-')
 export function listNpmJobs(file: ChartFile): Job[] {
   const { root, offset } = parseJobFile(file)
   const scripts = listJobEntries(childAt(root, 'scripts'))
-  // A diff pairs installations by name, so a number must not depend on the order of the scripts.
+  // A diff pairs plans by name, so a number must not depend on the order of the scripts.
   const namesakes = groupBy(scripts.map(([name]) => name).sort(), toTargetName)
   return scripts.flatMap(([name, node]) => {
     if (node?.type !== 'scalar') return []

@@ -3,7 +3,7 @@
 import { fileNameOfPath } from '../../base/file-names.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import type { InstallerFiles } from '../installation.ts'
+import type { InstallerFiles } from '../plan.ts'
 import { isScriptMention } from './callers.ts'
 import { parseArguments } from './flags.ts'
 import type { HelmCall, Run } from './programs.ts'

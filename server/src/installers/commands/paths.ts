@@ -4,7 +4,7 @@ import { folderOfPath } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import type { InstallerFiles } from '../installation.ts'
+import type { InstallerFiles } from '../plan.ts'
 import { HERE, isKnown, MARKER, ROOT, START } from './symbols.ts'
 
 export interface Paths {

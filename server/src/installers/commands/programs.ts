@@ -1,8 +1,8 @@
-/** Recognizes the programs that matter to an installation, and records what they do. */
+/** Recognizes the programs that matter to a plan, and records what they do. */
 
 import { fileNameOfPath } from '../../base/file-names.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
-import type { Unknown } from '../installation.ts'
+import type { Unknown } from '../plan.ts'
 import type { Paths } from './paths.ts'
 import type { Scope } from './scope.ts'
 import { isKnown, nameVariable, ROOT, type Symbols, splitWords } from './symbols.ts'

@@ -4,7 +4,7 @@ import { fileNameOfPath, folderOfPath, toTypedPath } from '../../base/file-names
 import { memoizeByObject } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import type { Installation, InstallerFiles, InstallerReader } from '../installation.ts'
+import type { InstallerFiles, InstallerReader, InstallPlan } from '../plan.ts'
 import { readJobs } from './alternatives.ts'
 import { describeCall, mentionsScript } from './callers.ts'
 import { listGitHubJobs } from './github.ts'
@@ -88,7 +88,7 @@ export interface Program {
   parts: readonly ChartFile[]
 }
 
-function addCalls(installations: Installation[], script: ChartFile, programs: readonly Program[]): Installation[] {
+function addCalls(plans: InstallPlan[], script: ChartFile, programs: readonly Program[]): InstallPlan[] {
   const callers = programs.filter(
     ({ parts }) => !parts.includes(script) && parts.some(part => mentionsScript(part.text(), script)),
   )
@@ -97,7 +97,7 @@ function addCalls(installations: Installation[], script: ChartFile, programs: re
     text: describeCall(parts, script),
   }))
   const paths = callers.flatMap(({ parts }) => parts.map(({ path }) => path))
-  return installations.map(each => ({
+  return plans.map(each => ({
     ...each,
     calls: [...(each.calls ?? []), ...calls],
     inputs: [...each.inputs, ...paths],
@@ -129,7 +129,7 @@ export const readHelmCommands: InstallerReader = files => {
     const { file, format, parts } = program
     if (!parts.some(hasHelm) || !parts.some(hasVerb) || format.mayInstall?.(file) === false) return []
     const { jobs, paths } = openProgram(program, files)
-    const installations = readJobs(jobs, file, parts, paths)
-    return installations.length > 0 ? addCalls(installations, file, programs) : []
+    const plans = readJobs(jobs, file, parts, paths)
+    return plans.length > 0 ? addCalls(plans, file, programs) : []
   })
 }

@@ -3,7 +3,7 @@
 import { fileNameOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
-import type { ChartReference, InstalledRelease, Unknown } from '../installation.ts'
+import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
 import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
 import { matchFiles, toAbsolute } from './paths.ts'

@@ -4,7 +4,7 @@ import { parseSetArgument } from '../../helm/model/set-argument.ts'
 import type { Origin, ValuesLayer } from '../../helm/model/types.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { Unknown } from '../installation.ts'
+import type { Unknown } from '../plan.ts'
 import type { Flag } from './flags.ts'
 import { isKnown, type Symbols, toPlaceholders } from './symbols.ts'
 

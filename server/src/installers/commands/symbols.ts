@@ -10,7 +10,7 @@ import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
 export type Choices = Readonly<Record<string, string>>
 
 export interface SplitOption {
-  /** It identifies the installation, as in deploy.sh@prod. It is the chosen value, or "then" or "else". */
+  /** It identifies the plan, as in deploy.sh@prod. It is the chosen value, or "then" or "else". */
   suffix: string
   /** It replaces `suffix` if the chosen value may be secret. */
   safeSuffix?: string | undefined

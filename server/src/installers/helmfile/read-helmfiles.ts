@@ -1,12 +1,12 @@
-/** Reads helmfiles: one installation for each environment. Nothing is executed, and no environment variable is read. */
+/** Reads helmfiles: one plan for each environment. Nothing is executed, and no environment variable is read. */
 
 import { groupBy } from '../../base/group-by.ts'
 import { attemptWithBudget, type Budget, createRenderBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { splitByContext } from '../contexts.ts'
-import type { Installation, InstalledRelease, InstallerFiles, InstallerReader } from '../installation.ts'
 import { type Answers, areAnswersCurrent, folderOf, Lookup } from '../lookup.ts'
 import { distinctUnknowns, exploreOutcomes } from '../outcomes.ts'
+import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan } from '../plan.ts'
 import { DEFAULT_ENVIRONMENT, evaluateHelmfiles, listEnvironments, toLimitFailure } from './environment.ts'
 import { mergeOutcomes } from './merge-outcomes.ts'
 import type { EvaluatedRelease } from './releases.ts'
@@ -57,7 +57,7 @@ function evaluateEnvironment(root: Root, loader: Loader, budget: Budget, reserve
   return { ...toLimitFailure(loader, root[0], result, reserve), loader }
 }
 
-function readRoot(root: Root, lookup: Lookup): Installation[] {
+function readRoot(root: Root, lookup: Lookup): InstallPlan[] {
   const [file] = root
   const [budget, reserve] = [createRenderBudget(), createRenderBudget()]
   const evaluations = listEnvironments(createLoader(lookup, DEFAULT_ENVIRONMENT), root, budget).map(name =>
@@ -79,26 +79,26 @@ function readRoot(root: Root, lookup: Lookup): Installation[] {
   }))
 }
 
-const cache = new WeakMap<ChartFile, { root: Root; answers: Answers; installations: Installation[] }>()
+const cache = new WeakMap<ChartFile, { root: Root; answers: Answers; plans: InstallPlan[] }>()
 
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
-function readRootOnce(root: Root, files: InstallerFiles): Installation[] {
+function readRootOnce(root: Root, files: InstallerFiles): InstallPlan[] {
   const known = cache.get(root[0])
   const isSameRoot = known?.root.length === root.length && known.root.every((file, i) => file === root[i])
-  if (isSameRoot && areAnswersCurrent(known.answers, files)) return known.installations
+  if (isSameRoot && areAnswersCurrent(known.answers, files)) return known.plans
   const lookup = new Lookup(files)
-  const installations = readRoot(root, lookup).flatMap(splitByContext)
-  cache.set(root[0], { root, answers: lookup.answers, installations })
-  return installations
+  const plans = readRoot(root, lookup).flatMap(splitByContext)
+  cache.set(root[0], { root, answers: lookup.answers, plans })
+  return plans
 }
 
 export const readHelmfiles: InstallerReader = files => {
   const included = new Set<string>()
   const results = findRoots(files.files).flatMap(root => {
     if (root.some(({ path }) => included.has(path))) return []
-    const installations = readRootOnce(root, files)
-    for (const { inputs } of installations) for (const path of inputs) included.add(path)
-    return installations
+    const plans = readRootOnce(root, files)
+    for (const { inputs } of plans) for (const path of inputs) included.add(path)
+    return plans
   })
   // A helmfile can also be included by one that comes later.
   return results.filter(({ file }) => !included.has(file.path))

@@ -1,11 +1,11 @@
-/** Converts the items of "releases" to the model of installations. */
+/** Converts the items of "releases" to the model of plans. */
 
 import { failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { type Dict, helmValueAt, type Item, isDict, isTruthy, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { InstalledRelease, Unknown } from '../installation.ts'
+import type { InstalledRelease, Unknown } from '../plan.ts'
 import type { ValuesSource } from '../values-sources.ts'
 import { readRepositories, resolveChart } from './charts.ts'
 import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'

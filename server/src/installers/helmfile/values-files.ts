@@ -2,7 +2,7 @@
 
 import type { ChartFile } from '../../helm/model/types.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { Unknown } from '../installation.ts'
+import type { Unknown } from '../plan.ts'
 import type { Scope } from './render.ts'
 import { dropDefaults } from './unknown-values.ts'
 

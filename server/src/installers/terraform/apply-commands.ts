@@ -9,7 +9,7 @@ import { createPaths, type Paths, rootOf, toAbsolute } from '../commands/paths.t
 import { createRun } from '../commands/programs.ts'
 import { listEvaluatedFiles, listPrograms, openProgram, type Program } from '../commands/read-commands.ts'
 import { Budget, isKnown, ROOT, START, Symbols, splitWords, toPlaceholders } from '../commands/symbols.ts'
-import type { InstallerFiles } from '../installation.ts'
+import type { InstallerFiles } from '../plan.ts'
 import { blankCommentLines, splitLogicalLines } from '../unevaluated-text.ts'
 import { type ApplyArguments, readApplyArguments } from './apply-arguments.ts'
 import type { Module } from './modules.ts'

@@ -3,7 +3,7 @@
 import { folderOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
-import type { DeclaredResource } from '../installation.ts'
+import type { DeclaredResource } from '../plan.ts'
 import { type FileScope, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
 import type { Block, Conditional, Expression } from './hcl/syntax.ts'
 import { fingerprintOf, type HclValue } from './hcl/values.ts'

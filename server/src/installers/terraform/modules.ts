@@ -7,7 +7,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import type { InstallerFiles } from '../installation.ts'
+import type { InstallerFiles } from '../plan.ts'
 import { parseHcl } from './hcl/parse.ts'
 import type { Block, Body } from './hcl/syntax.ts'
 

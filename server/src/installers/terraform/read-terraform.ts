@@ -1,4 +1,4 @@
-/** Reads Terraform: one installation for each root module and named tfvars file. No state, provider or remote module is read. */
+/** Reads Terraform: one plan for each root module and named tfvars file. No state, provider or remote module is read. */
 
 import type { HclParser } from '../../api/hcl.ts'
 import { fileNameOfPath, isTerraformVariablesFile } from '../../base/file-names.ts'
@@ -8,8 +8,8 @@ import { needsHclParser } from '../../base/terraform-resources.ts'
 import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { Installation, InstallerFiles, Unknown } from '../installation.ts'
 import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
+import type { InstallerFiles, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { findApplyCommands } from './apply-commands.ts'
 import { listDeclarationsOf } from './declared-resources.ts'
@@ -35,7 +35,7 @@ interface Root {
 }
 
 /** What one alias of the providers installs. */
-type Contents = Pick<Installation, 'releases' | 'manifests' | 'declarations' | 'unread'> & { alias: string }
+type Contents = Pick<InstallPlan, 'releases' | 'manifests' | 'declarations' | 'unread'> & { alias: string }
 
 const describeUnread = (title: string, files: readonly ChartFile[]): Unknown => ({
   title,
@@ -97,7 +97,7 @@ function readEnvironment(
   environment: Environment,
   lookup: Lookup,
   parser: HclParser | undefined,
-): Installation[] {
+): InstallPlan[] {
   const { file, module, modules } = root
   const isPublished = modules.isCalled(module)
   const files = [...root.files, ...environment.files]
@@ -137,21 +137,19 @@ function readEnvironment(
   })
 }
 
-const cache = new WeakMap<ChartFile, { inputs: readonly unknown[]; answers: Answers; installations: Installation[] }>()
+const cache = new WeakMap<ChartFile, { inputs: readonly unknown[]; answers: Answers; plans: InstallPlan[] }>()
 
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
-function readRootOnce(root: Root, files: InstallerFiles): Installation[] {
+function readRootOnce(root: Root, files: InstallerFiles): InstallPlan[] {
   const otherFiles = new Set([...root.environments, ...root.outsideVariables].flatMap(source => source.files))
   const inputs = [files.hclParser, root.environments.length, ...root.files, ...otherFiles]
   const known = cache.get(root.file)
   const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
-  if (isSame && areAnswersCurrent(known.answers, files)) return known.installations
+  if (isSame && areAnswersCurrent(known.answers, files)) return known.plans
   const lookup = new Lookup(files)
-  const installations = root.environments.flatMap(environment =>
-    readEnvironment(root, environment, lookup, files.hclParser),
-  )
-  cache.set(root.file, { inputs, answers: lookup.answers, installations })
-  return installations
+  const plans = root.environments.flatMap(environment => readEnvironment(root, environment, lookup, files.hclParser))
+  cache.set(root.file, { inputs, answers: lookup.answers, plans })
+  return plans
 }
 
 /** A file outside of all modules can be for any root. If some paths have the name of the root's folder, only these count. */
@@ -160,7 +158,7 @@ function selectSharedFiles({ folder }: Module, files: readonly ChartFile[]): rea
   return namesakes.length > 0 ? namesakes : files
 }
 
-export function* readTerraform(files: InstallerFiles): Iterable<Installation> {
+export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
   const modules = findModules(files)
   const roots = modules.roots.filter(({ folder }) => !files.isForTest?.(`${folder}/`))
   if (roots.length === 0) return

@@ -1,10 +1,10 @@
-/** Converts a helm_release to the model of installations. */
+/** Converts a helm_release to the model of plans. */
 
 import { fileNameOfPath, isArchive } from '../../base/file-names.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { ChartReference, InstalledRelease, Unknown } from '../installation.ts'
 import { distinctUnknowns, exploreOutcomes, formatKeys, listDifferences } from '../outcomes.ts'
+import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
 import { mergeSources, type ValuesSource } from '../values-sources.ts'
 import { listNestedBlocks, readAttribute, readAttributes } from './blocks.ts'
 import { findUnknown, fingerprintOf, type HclValue, isCollectionValue, isUnknown, toText } from './hcl/values.ts'

@@ -2,8 +2,8 @@
 
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { InstalledRelease } from '../installation.ts'
 import { listKeysOfValues, toPlainKey } from '../other-tools/keys.ts'
+import type { InstalledRelease } from '../plan.ts'
 import { readAttribute } from './blocks.ts'
 import {
   fingerprintOf,

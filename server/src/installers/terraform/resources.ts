@@ -2,7 +2,7 @@
 
 import { isReadResourceType, mayPassChart, needsHclParser } from '../../base/terraform-resources.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
-import type { Unknown } from '../installation.ts'
+import type { Unknown } from '../plan.ts'
 import { createInstance, type FileScope, formatInstanceKey, listInstances } from './blocks.ts'
 import type { Block, Expression } from './hcl/syntax.ts'
 import { createUnknown, deriveUnknown, type UnknownValue } from './hcl/values.ts'

@@ -193,9 +193,9 @@ function* listDetectedOffers(snapshot: Snapshot): Task<TargetOffer[]> {
     if (snapshotWithoutConfig.project().kustomizationAt(path)?.isComponent) return []
     return [{ source, title: formatTitle(path, snapshot), selection: { kustomize: pathToUri(path) } }]
   })
-  const chartOffers = charts.map(({ path, installation }): TargetOffer => {
+  const chartOffers = charts.map(({ path, plan }): TargetOffer => {
     const title = formatTitle(path, snapshot)
-    return installation
+    return plan
       ? { source: 'installation', title, selection: { kustomize: pathToUri(path) } }
       : { source: 'chart', title, selection: { helm: pathToUri(path) } }
   })

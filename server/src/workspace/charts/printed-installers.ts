@@ -11,19 +11,19 @@ import { deployerKindOf } from '../files/deployers.ts'
 import { listGenerationGaps } from '../targets/generated-objects.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { nameObjectSource } from '../targets/source-name.ts'
-import type { Installation } from './install.ts'
+import type { ReleaseBuild } from './install.ts'
 
 /**
  * Adds a gap for each such object. An entry point follows the objects of its releases, but nothing follows those of a
  * chart that is a target by itself. `set` has the --set arguments of the release.
  */
-export function withGapsOfInstallers(installation: Installation, chart: Chart, set: readonly string[]): Installation {
-  const gaps = installation.resources
+export function withGapsOfInstallers(build: ReleaseBuild, chart: Chart, set: readonly string[]): ReleaseBuild {
+  const gaps = build.resources
     .filter(({ optional }) => optional === undefined)
     .flatMap(({ object }) =>
       deployerKindOf(object) ? toApplicationGap(object, chart, set) : object.memo(listGenerationGaps),
     )
-  return gaps.length > 0 ? { ...installation, gaps: [...installation.gaps, ...gaps] } : installation
+  return gaps.length > 0 ? { ...build, gaps: [...build.gaps, ...gaps] } : build
 }
 
 function toApplicationGap(object: KubernetesObject, chart: Chart, set: readonly string[]): Gap {

@@ -103,7 +103,7 @@ export const maySetTerraformVariables = (file: { path: string; text(): string })
   isTerragruntFile(file.path) || readScriptVariables(file).length > 0
 
 /** Like `mayInstallCharts`, but also matches any YAML pipeline, and a file that only passes variables to Terraform. */
-export const mayAffectInstallations = (file: { path: string; text(): string }): boolean =>
+export const mayAffectReleases = (file: { path: string; text(): string }): boolean =>
   mayInstallCharts(file) ||
   maySetTerraformVariables(file) ||
   (/\.ya?ml$/.test(file.path) && HELM_IN_YAML.test(file.text().replace(/^[ \t]*#.*/gm, '')))

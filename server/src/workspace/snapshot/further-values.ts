@@ -22,8 +22,8 @@ export function* listOwnersOfValues(file: SourceFile, snapshot: Snapshot): Task<
   const isUsed =
     built.some(target => !isPlain(target) && usesFile(target, file.path)) ||
     charts.some(
-      ({ definition, installation }) =>
-        installation?.usedPaths.has(file.path) ?? definition.values?.some(uri => resolvePath(uri) === file.path),
+      ({ definition, plan }) =>
+        plan?.usedPaths.has(file.path) ?? definition.values?.some(uri => resolvePath(uri) === file.path),
     )
   return isUsed ? [] : owners
 }

@@ -25,7 +25,7 @@ export function mergeTargets(
 ): Targets {
   // Only discovery knows whether another target applies a plain file. A target without files is a missing folder.
   // The same holds for the objects of an installer that no definition selects.
-  const isUnselected = ({ installation, path }: Target) => installation && !selectedPaths.includes(path)
+  const isUnselected = ({ plan, path }: Target) => plan && !selectedPaths.includes(path)
   const builds = builtWithPlain.filter(target => (!isPlain(target) || target.files.size === 0) && !isUnselected(target))
   const configured = [...builds, ...charts]
   const replace = <T extends TargetFiles>(target: T, replacements: readonly T[]): T[] => {

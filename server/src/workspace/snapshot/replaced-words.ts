@@ -16,8 +16,7 @@ import type { Target } from '../targets/target.ts'
 /** Creates a function that masks the words which these scripts replace. An unchanged target keeps its identity. */
 export const createWordMasker = (replaced: readonly ReplacedWord[]) =>
   memoizeByObject((target: Target): Target => {
-    if (replaced.length === 0 || !['files', 'kustomization'].includes(target.source) || target.installation)
-      return target
+    if (replaced.length === 0 || !['files', 'kustomization'].includes(target.source) || target.plan) return target
     const resources = target.resources.map(resource => {
       const { uri, document } = resource.object
       const words = replaced.filter(each => document.text.includes(each.word) && isReplacedIn(each, resolvePath(uri)))

@@ -9,7 +9,7 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import { canDifferFromText } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import { hasSameContent } from '../../yaml/same-content.ts'
-import { mayAffectInstallations, mayHaveDeployer } from '../files/deployers.ts'
+import { mayAffectReleases, mayHaveDeployer } from '../files/deployers.ts'
 import { listDocumentObjects, type SourceFile } from '../files/source-file.ts'
 import type { Project } from '../project/project.ts'
 import { serializeDefinitions } from '../targets/conflicts.ts'
@@ -43,7 +43,7 @@ export function updateRevisions(oldRevisions: Revisions, change: FileChange, pro
   if (!oldFile || !newFile) return { latest, structure: {} }
   // A script is no YAML, and the template code of a helmfile is not in the YAML tree.
   const isInstaller =
-    [oldFile, newFile].some(mayAffectInstallations) ||
+    [oldFile, newFile].some(mayAffectReleases) ||
     ([oldFile, newFile].map(toTypedPath).some(mayMatterToInstallers) && !project().charts.isOfChart(newFile.path))
   if (isInstaller) return { latest, structure: {} }
   if (isGoFile(newFile.path)) return { ...oldRevisions, latest }

@@ -26,8 +26,8 @@ export interface Folder {
 
 /** A chart and what an installer installs have no folder, because they are meant for any cluster, or state their own. */
 export const listFoldersOf = memoizeByObject((target: Target): Folder[] => {
-  const { source, path, files, roots, installation } = target
-  if (installation || source === 'chart' || source === 'output') return []
+  const { source, path, files, roots, plan } = target
+  if (plan || source === 'chart' || source === 'output') return []
   if (roots) return joinRoots(roots.map(root => ({ path: root.folder, target, files: root.files })))
   return [{ path: files.has(path) ? folderOfPath(path) : path, target, files }]
 })
@@ -87,7 +87,7 @@ export function createTieTest(snapshot: Snapshot): (a: Folder, b: Folder) => boo
   )
   const listAppliers = memoizeByObject(({ path, target, files }: Folder) => {
     const paths = (isPlain(target) || target.roots ? [...files] : [path]).map(each => nameInWorkTree(each, snapshot))
-    const installers = [...(target.installation?.usedPaths ?? [])].flatMap(used => snapshot.files.get(used) ?? [])
+    const installers = [...(target.plan?.usedPaths ?? [])].flatMap(used => snapshot.files.get(used) ?? [])
     const ofInstallers = installers.flatMap(listApplyCommands)
     return listAllCommands().filter(
       commands => ofInstallers.includes(commands) || paths.some(each => namesPath(commands, each)),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { INPUT_LIMITS } from '../../../../server/src/base/limits.ts'
 import { PRESETS } from '../../../../server/src/rules/presets.ts'
-import { binding, CHART, data, type Files, object, open } from '../installations/files.ts'
+import { binding, CHART, data, type Files, object, open } from '../installed/files.ts'
 
 const REQUEST = 'get pods -n shop --as ada'
 

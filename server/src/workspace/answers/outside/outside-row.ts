@@ -55,7 +55,7 @@ export function* findOutsideRow<T>(context: QueryContext<T>, rows: readonly Row<
   const [row] = rows as [Row<T>]
   const isOpen = isAccessQuery(query)
     ? rows.every(each => hasVerdict(each) && query.isSame(each.value, row.value)) && !query.isObserved?.(row.value)
-    : query.type === 'list' && row.cluster.targets.some(target => isChart(target) || target.installation)
+    : query.type === 'list' && row.cluster.targets.some(target => isChart(target) || target.plan)
   const isNeeded = isOpen && !selection.isEmpty && options.target === undefined
   const surroundings = isNeeded ? snapshot.memo(readSurroundings) : undefined
   if (!surroundings) return { untried: 0 }
@@ -90,7 +90,7 @@ function* differs<T>(query: SnapshotQuery<T>, candidate: Row<T>, row: Row<T>, is
 }
 
 function nameFurtherFile({ targets }: JoinedTargets, { snapshot, passedPaths }: WiderSnapshot): string {
-  const paths = targets.flatMap(({ files, installation }) => [...files, ...(installation?.usedPaths ?? [])])
+  const paths = targets.flatMap(({ files, plan }) => [...files, ...(plan?.usedPaths ?? [])])
   const further = paths.find(path => !passedPaths.has(path) && snapshot.files.has(path))
   return further === undefined ? 'further files' : snapshot.nameOf(further)
 }
@@ -180,7 +180,7 @@ function createClusterTest<T>(
 
 const installsPassedFiles = (target: Target, { passedPaths }: WiderSnapshot): boolean =>
   (target.releases ?? []).some(({ chart }) => passedPaths.has(resolvePath(chart.folder, CHART_FILE))) ||
-  [...(target.installation?.usedPaths ?? [])].some(path => isTerraformModuleFile(path) && passedPaths.has(path))
+  [...(target.plan?.usedPaths ?? [])].some(path => isTerraformModuleFile(path) && passedPaths.has(path))
 
 /** Whether the work tree has policies of the query's kind that were not passed. */
 export function hasOutsidePolicies<T>({ snapshot, query, options }: QueryContext<T>): boolean {

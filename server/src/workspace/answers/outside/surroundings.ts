@@ -13,7 +13,7 @@ import {
 import { memoize, once } from '../../../base/memoize.ts'
 import { createSettingsLookup } from '../../dependents/configurations.ts'
 import { isYamlPath, listPossibleValuesFiles } from '../../dependents/references.ts'
-import { mayAffectInstallations } from '../../files/deployers.ts'
+import { mayAffectReleases } from '../../files/deployers.ts'
 import { hasNameAsWords, isInsideFolder, joinPath, listAncestorFolders, listFolders } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import { fileOfText, withUri } from '../../files/source-file.ts'
@@ -89,7 +89,7 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
 const mayCallInstaller = ({ path, text }: SourceFile): boolean =>
   !isArchive(path) && !isKustomization(path) && !isChartFile(path) && !(isYamlPath(path) && /^kind:/m.test(text()))
 
-export const isInstallerFile = (file: SourceFile): boolean => mayCallInstaller(file) && mayAffectInstallations(file)
+export const isInstallerFile = (file: SourceFile): boolean => mayCallInstaller(file) && mayAffectReleases(file)
 
 export const isApplicationFile = ({ path, text }: SourceFile): boolean =>
   isYamlPath(path) && /apiVersion: *["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\/v/.test(text())

@@ -78,9 +78,9 @@ const toValuesOf = (valuesFiles: readonly string[]): Partial<ReleaseId> =>
 function* renderOtherCharts<T>({ snapshot, selection, query, options }: QueryContext<T>): Task<ChartTarget[]> {
   const used = selection.clusters.flatMap(({ targets }) => targets.map(({ path }) => path))
   const others = (yield* snapshot.targets()).charts.filter(
-    ({ path, chart, definition, installation }) =>
+    ({ path, chart, definition, plan }) =>
       !used.includes(path) &&
-      !selection.clusters.every(({ targets }) => targets.some(target => areAlternatives(target, { installation }))) &&
+      !selection.clusters.every(({ targets }) => targets.some(target => areAlternatives(target, { plan }))) &&
       definition.namespace === undefined &&
       used.some(usedPath => !isSamplePath(`${path}/`, snapshot.settings, usedPath)) &&
       mentionsNetworkPolicy(chart),

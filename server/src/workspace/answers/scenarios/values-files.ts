@@ -43,7 +43,7 @@ export function* listVariantsOfRows(snapshot: Snapshot, rows: readonly Row<unkno
   const variants = yield* concatTask(new Set(rows.flatMap(({ cluster }) => cluster.targets)), function* (target) {
     if (isChart(target))
       return (yield* listValuesOfRelease(target, snapshot)).map(file => ({ target, chart: target.chart, file }))
-    const releases = target.installation ? (target.releases ?? []) : []
+    const releases = target.plan ? (target.releases ?? []) : []
     const published = publishedCharts.filter(({ chart }) => releases.some(each => each.chart.folder === chart.folder))
     return yield* concatTask(published, function* ({ chart }): Task<Variant[]> {
       return (yield* listFurtherValues(chart, snapshot)).map(file => ({ target, chart, file }))
@@ -67,7 +67,7 @@ export function* listWithValues<T>(
   const scenarios = sortedRows.flatMap(row => {
     const { cluster } = row
     const guesses = sets.filter(([{ target }]) => cluster.targets.includes(target)).map(toValuesGuess)
-    const isInstalled = cluster.targets.some(({ installation }) => installation)
+    const isInstalled = cluster.targets.some(({ plan }) => plan)
     const original = { cluster, name: isInstalled ? row.name : extendRowName(row.name, 'the default values') }
     const scenario = varyRow(context, row, ...guesses)
     return guesses.length > 0

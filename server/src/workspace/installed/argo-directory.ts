@@ -5,10 +5,14 @@ import { createReader, type StructReader, structAt } from '../../objects/struct-
 import { withoutNestedCharts } from '../charts/find-charts.ts'
 import { toFolderPrefix } from '../files/paths.ts'
 import { gapsOfUnread, type Resource } from '../targets/resource.ts'
-import type { Applied, Context, Reading } from './application.ts'
+import type { Applied, Context, ReadContext } from './application.ts'
 
 /** Lists the entries of a source's folder, recursively if "recurse" is set. */
-export function listDirectoryPaths(settings: StructReader, folder: string, { list }: Reading['repository']): string[] {
+export function listDirectoryPaths(
+  settings: StructReader,
+  folder: string,
+  { list }: ReadContext['repository'],
+): string[] {
   const paths = [...(list(folder) ?? [])]
   if (!settings.bool('recurse')) return paths
   // This is a breadth-first search: the loop also visits the paths that it appends.

@@ -35,8 +35,8 @@ import {
   type Context,
   formatApplicationTitle,
   formatDeployerTitle,
-  type Reading,
-  scopeOfInstallation,
+  type ReadContext,
+  scopeOfRelease,
   toGapApplication,
 } from './application.ts'
 import { listDirectoryPaths, readDirectory } from './argo-directory.ts'
@@ -59,7 +59,7 @@ import { substituteVariables } from './substitute.ts'
  */
 export function readArgoApplication(
   application: ArgoApplication,
-  reading: Pick<Reading, 'repository' | 'project'>,
+  reading: Pick<ReadContext, 'repository' | 'project'>,
 ): Application[] {
   const { object, name, spec } = application
   const title = formatApplicationTitle('Application', { namespace: readObjectName(object).namespace, name })
@@ -79,7 +79,7 @@ export function readArgoApplication(
 }
 
 /** Pairs each source that has objects with its content. A source with only "ref" provides values files. */
-const findSourceContents = (application: ArgoApplication, reading: Pick<Reading, 'repository' | 'project'>) =>
+const findSourceContents = (application: ArgoApplication, reading: Pick<ReadContext, 'repository' | 'project'>) =>
   listSources(application.spec)
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
     .map(source => ({ source, content: findSourceContent(source, application, reading) }))
@@ -94,7 +94,7 @@ function toSourceGap(
   source: StructReader,
   application: ArgoApplication,
 ): Application {
-  const scope = scopeOfInstallation(readDestinationNamespace(application), application.object)
+  const scope = scopeOfRelease(readDestinationNamespace(application), application.object)
   const name = nameSource({ type: 'object', kind: 'Application', namespace: '', name: application.name })
   const namedGap = { ...gap, name, applicationName: application.name }
   const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...namedGap, scope, inputs })
@@ -173,7 +173,7 @@ const isSkipped = ({ object }: Resource): boolean =>
 function findSourceContent(
   source: StructReader,
   application: ArgoApplication,
-  reading: Pick<Reading, 'repository' | 'project'>,
+  reading: Pick<ReadContext, 'repository' | 'project'>,
 ): Omit<KnownSource, 'source'> | SourceGap {
   if (!source.given('chart') && !source.text('repoURL').startsWith('oci://')) {
     const folder = findSourceFolder(source, application, reading)
@@ -212,7 +212,7 @@ function readRemoteChart(source: StructReader): RemoteChart | undefined {
 function findSourceFolder(
   source: StructReader,
   { object, name }: ArgoApplication,
-  { repository, project }: Pick<Reading, 'repository' | 'project'>,
+  { repository, project }: Pick<ReadContext, 'repository' | 'project'>,
 ): string | SourceGap {
   const path = source.text('path')
   const remote = source.given('plugin') ? undefined : readArgoRepository(source)
@@ -289,7 +289,7 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
     !hasKustomization || tool === 'directory'
       ? readDirectory(structAt(source, 'directory'), folder, context)
       : yield* buildKustomizeSource(structAt(source, 'kustomize'), folder, application, context)
-  // The files of a chart that loses to another tool belong to the source, so that the chart is no installation of its own.
+  // The files of a chart that loses to another tool belong to the source, so that the chart is no target of its own.
   return chart ? reuse('unused chart', [built, chart], () => withFilesOfChart(built, chart)) : built
 }
 

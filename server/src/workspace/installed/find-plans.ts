@@ -10,7 +10,7 @@ import { needsHclParser } from '../../base/terraform-resources.ts'
 import { destinationOf } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import { INSTALLER_READERS } from '../../installers/index.ts'
-import type { ChartReference, DeclaredResource, Installation, InstalledRelease } from '../../installers/installation.ts'
+import type { ChartReference, DeclaredResource, InstalledRelease, InstallPlan } from '../../installers/plan.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
 import { withUnknownWords } from '../charts/template-words.ts'
 import { folderPath, joinPath } from '../files/paths.ts'
@@ -19,16 +19,16 @@ import { isSamplePath, type TestDataSettings } from '../project/test-data.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
 import { loadInstalledArchive } from './installed-archives.ts'
 import {
-  buildInstallation,
+  buildPlan,
   findKnownNamespace,
-  identifyInstallation,
+  identifyPlan,
   listValuesPaths,
   type ResolvedRelease,
   toOpenChart,
 } from './installed-releases.ts'
 
-export interface Installations {
-  /** One for each installation, with the releases whose names and namespaces are known. */
+export interface BuiltPlans {
+  /** One for each plan, with the releases whose names and namespaces are known. */
   targets: readonly Target[]
   /** The other releases. A query fills in what they leave open. */
   openCharts: readonly InstallableChart[]
@@ -40,55 +40,49 @@ export interface Installations {
   declarations: readonly InstalledDeclaration[]
 }
 
-export type InstalledDeclaration = DeclaredResource & { installation: string }
+export type InstalledDeclaration = DeclaredResource & { plan: string }
 
-interface InstallationSettings extends TestDataSettings {
+interface PlanSettings extends TestDataSettings {
   kubernetesVersion: string
   hclParser?: HclParser | undefined
   entryPoints: readonly Target[]
-  /** If set, only the installations count that a definition names in `kustomize`, as the editor's selection does. */
+  /** If set, only the plans count that a definition names in `kustomize`, as the editor's selection does. */
   targets?: readonly TargetDefinition[] | undefined
   only?: 'configured' | 'selected' | undefined
   isIgnored?: ((uri: string) => boolean) | undefined
 }
 
-type ReaderSettings = Omit<InstallationSettings, 'kubernetesVersion' | 'entryPoints'>
+type ReaderSettings = Omit<PlanSettings, 'kubernetesVersion' | 'entryPoints'>
 
-export function* findInstallations(
-  project: Project,
-  settings: InstallationSettings,
-  reuse: Reuse,
-): Task<Installations> {
-  const installations = yield* readInstallations(project, settings)
+export function* findPlans(project: Project, settings: PlanSettings, reuse: Reuse): Task<BuiltPlans> {
+  const plans = yield* readPlans(project, settings)
   const enabledFolders = new Set(
-    installations.flatMap(({ releases }) => releases.filter(({ isDisabled }) => !isDisabled)).flatMap(listFolders),
+    plans.flatMap(({ releases }) => releases.filter(({ isDisabled }) => !isDisabled)).flatMap(listFolders),
   )
-  const adopted = new Set(
-    installations.length > 0 ? settings.entryPoints.filter(isEnabled).flatMap(listReleaseNames) : [],
-  )
+  const adopted = new Set(plans.length > 0 ? settings.entryPoints.filter(isEnabled).flatMap(listReleaseNames) : [])
   const uses = groupBy(
-    installations.flatMap(({ releases }) => [...new Set(releases.flatMap(listValuesPaths))]),
+    plans.flatMap(({ releases }) => [...new Set(releases.flatMap(listValuesPaths))]),
     path => path,
   )
   const sharedPaths = new Set([...uses].flatMap(([path, { length }]) => (length > 1 ? path : [])))
-  const results = yield* mapTask(installations, function* (installation) {
+  const results = yield* mapTask(plans, function* (plan) {
     const context = {
       project,
       ...settings,
-      installation,
+      plan,
       adopted,
       sharedPaths,
-      reuse: reuse(`installation ${installation.name}`, [], createReuse),
+      reuse: reuse(`plan ${plan.name}`, [], createReuse),
     }
     // A release that is switched off only matters if its chart would otherwise seem to be installed with its defaults.
-    const releases = installation.releases.filter(
+    const releases = plan.releases.filter(
       release =>
         !release.isDisabled ||
         listFolders(release).some(folder => !enabledFolders.has(folder) && enabledFolders.add(folder)),
     )
     const resolved = resolveCharts(releases, project)
     return {
-      target: yield* buildInstallation(
+      target: yield* buildPlan(
         resolved.filter(each => !isOpen(each)),
         context,
       ),
@@ -98,29 +92,27 @@ export function* findInstallations(
   return {
     targets: results.flatMap(({ target }) => target ?? []),
     openCharts: results.flatMap(({ openCharts }) => openCharts),
-    manifestPaths: new Set(installations.flatMap(({ manifests, inputs }) => (manifests ? inputs : []))),
-    declarations: installations.flatMap(({ name, declarations = [] }) =>
-      declarations.map(resource => ({ ...resource, installation: name })),
+    manifestPaths: new Set(plans.flatMap(({ manifests, inputs }) => (manifests ? inputs : []))),
+    declarations: plans.flatMap(({ name, declarations = [] }) =>
+      declarations.map(resource => ({ ...resource, plan: name })),
     ),
     managedFolders: new Set(
-      installations.flatMap(({ replacesDefaults, releases }) =>
-        replacesDefaults ? releases.flatMap(listFolders) : [],
-      ),
+      plans.flatMap(({ replacesDefaults, releases }) => (replacesDefaults ? releases.flatMap(listFolders) : [])),
     ),
   }
 }
 
 /** Lists the files that any installer reads, without building what it installs. */
 export function* listPathsOfInstallers(project: Project, settings: ReaderSettings): Task<string[]> {
-  const installations = yield* readInstallations(project, { ...settings, targets: undefined })
-  return installations.flatMap(installation => [...identifyInstallation(installation).usedPaths])
+  const plans = yield* readPlans(project, { ...settings, targets: undefined })
+  return plans.flatMap(plan => [...identifyPlan(plan).usedPaths])
 }
 
-/** An installation for a test never replaces that for production, or the chart's defaults. */
-function* readInstallations(
+/** A plan for a test never replaces that for production, or the chart's defaults. */
+function* readPlans(
   { files, fileAt, charts, kustomizationAt }: Project,
   settings: ReaderSettings,
-): Task<Installation[]> {
+): Task<InstallPlan[]> {
   const { targets, only, isIgnored, repository = '' } = settings
   const selected = targets
     ?.flatMap(({ kustomize }) => (kustomize === undefined ? [] : folderPath(kustomize)))
@@ -135,20 +127,18 @@ function* readInstallations(
     isForTest: (path: string) => isSamplePath(path, settings),
     hclParser: settings.hclParser,
   }
-  const installations = yield* concatTask(INSTALLER_READERS, read =>
-    flatMapTask(read(view), installation => [installation]),
-  )
-  return installations
-    .flatMap(installation => {
-      if (selected?.some(path => `${path}:`.startsWith(`${installation.name}:`)) ?? true) return installation
-      return only === 'configured' && installation.manifests ? withoutReleases(installation) : []
+  const plans = yield* concatTask(INSTALLER_READERS, read => flatMapTask(read(view), plan => [plan]))
+  return plans
+    .flatMap(plan => {
+      if (selected?.some(path => `${path}:`.startsWith(`${plan.name}:`)) ?? true) return plan
+      return only === 'configured' && plan.manifests ? withoutReleases(plan) : []
     })
     .filter(({ name, alternatives = name, createsCluster }) => !createsCluster && !isSamplePath(alternatives, settings))
     .filter(({ file }) => !isIgnored?.(fileAt(file.path)?.uri ?? ''))
 }
 
 /** Configured targets replace the releases of an installer. Its other objects still join them, as plain files do. */
-const withoutReleases = (installation: Installation): Installation => ({ ...installation, releases: [] })
+const withoutReleases = (plan: InstallPlan): InstallPlan => ({ ...plan, releases: [] })
 
 const listReleaseNames = ({ gaps, releases = [] }: Target): string[] => [
   ...gaps.map(gap => `${destinationOf(gap)}/${gap.applicationName}`),

@@ -19,7 +19,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { joinPath, toFolderPrefix } from '../files/paths.ts'
-import { type Application, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
+import { type Application, formatDeployerTitle, type ReadContext, toGapApplication } from './application.ts'
 import { readArgoApplication } from './argo.ts'
 import { inputsOfDataFiles, listNamedPaths } from './named-paths.ts'
 import { literalPathPart } from './repository.ts'
@@ -33,7 +33,7 @@ import {
 import { APPLICATION_SET_FUNCTIONS, normalizeName } from './set-functions.ts'
 import { isHarmlessPatch } from './template-patch.ts'
 
-interface ApplicationSetContext extends Reading {
+interface ApplicationSetContext extends ReadContext {
   object: KubernetesObject
   isGo: boolean
   /** Collects the assumptions that generators make. */
@@ -43,7 +43,7 @@ interface ApplicationSetContext extends Reading {
 /**
  * Expands an ApplicationSet into its Applications. A generator that cannot be computed from the files becomes a gap.
  */
-export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
+export function readApplicationSet(object: KubernetesObject, reading: ReadContext): Application[] {
   const spec = readSpec(object)
   const applicationSet = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
   return spec.items('generators').flatMap(({ node }, index): Application | Application[] => {

@@ -5,7 +5,7 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/render/chart.ts'
-import type { ChartReference, Installation, InstalledRelease, Unknown } from '../../installers/installation.ts'
+import type { ChartReference, InstalledRelease, InstallPlan, Unknown } from '../../installers/plan.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
@@ -15,21 +15,21 @@ import type { Project } from '../project/project.ts'
 import { inputsOfValues, listUnknownKeys, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases, withAssumptions } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
-import type { InstallationIdentity, Target } from '../targets/target.ts'
+import type { PlanIdentity, Target } from '../targets/target.ts'
 import type { Applied } from './application.ts'
 import { describeUnreadArchive, listArchivePaths, type UnreadChart } from './installed-archives.ts'
 import { buildManifest } from './installed-manifests.ts'
 import { installChart } from './releases.ts'
 
-interface InstallationContext {
+interface PlanContext {
   project: Project
   kubernetesVersion: string
-  installation: Installation
+  plan: InstallPlan
   /** The releases of Flux and Argo CD, as NAMESPACE/NAME. */
   adopted: ReadonlySet<string>
-  /** The values files of several installations. */
+  /** The values files of several plans. */
   sharedPaths: ReadonlySet<string>
-  /** This installation's cache. */
+  /** This plan's cache. */
   reuse: Reuse
 }
 
@@ -37,18 +37,18 @@ interface InstallationContext {
 export interface ResolvedRelease {
   release: InstalledRelease
   chart: Chart | undefined
-  /** Unique in its installation. */
+  /** Unique in its plan. */
   key: string
 }
 
 /** Returns what both kinds of release are rendered with. */
-function describe({ release, key }: ResolvedRelease, chart: Chart, context: InstallationContext) {
-  const { project, installation } = context
+function describe({ release, key }: ResolvedRelease, chart: Chart, context: PlanContext) {
+  const { project, plan } = context
   const { origin } = release
   const editableFile = findEditableFile(release, context)
   const fileName = project.pathFromConfiguration(origin.file.path)
   const line = lineAt(lineStartsOf(origin.file.text()), origin.start) + 1
-  const paths = [installation.file.path, ...installation.inputs, ...listValuesPaths(release)]
+  const paths = [plan.file.path, ...plan.inputs, ...listValuesPaths(release)]
   const files = paths.flatMap(path => project.fileAt(path) ?? [])
   return {
     title: `release ${key}`,
@@ -58,7 +58,7 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Inst
       if (unknown.length === 0) return { unknown, unknownInputs: [] }
       return {
         unknown,
-        unknownInputs: [...inputsOfDecidingValues(chart, release), ...inputsOfCalls(release, installation)],
+        unknownInputs: [...inputsOfDecidingValues(chart, release), ...inputsOfCalls(release, plan)],
       }
     },
     installer: { editableFile },
@@ -77,7 +77,7 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Inst
 /** A caller can only change what the command leaves unknown. */
 const inputsOfCalls = (
   { values, unknown, placeholderSources }: InstalledRelease,
-  { calls = [] }: Installation,
+  { calls = [] }: InstallPlan,
 ): GapInput[] => [
   ...(unknown.length + listUnknownKeys(inputsOfValues(values)).length > 0 ? inputsOfUnknown(calls) : []),
   ...(placeholderSources === undefined ? [] : [{ name: 'an unknown value', text: placeholderSources }]),
@@ -89,7 +89,7 @@ export const findKnownNamespace = ({ namespace }: InstalledRelease): string | un
 export const listValuesPaths = ({ values }: InstalledRelease): string[] =>
   values.flatMap(layer => ('file' in layer ? layer.file.path : []))
 
-export const identifyInstallation = ({
+export const identifyPlan = ({
   name,
   alternatives = name,
   file,
@@ -97,7 +97,7 @@ export const identifyInstallation = ({
   releases,
   isPublished,
   assumptions = [],
-}: Installation): InstallationIdentity => ({
+}: InstallPlan): PlanIdentity => ({
   name,
   omitsArguments: assumptions.length > 0 && !isTerraformFile(file.path),
   isPublished,
@@ -110,21 +110,21 @@ export const identifyInstallation = ({
   ]),
 })
 
-/** An edit of a file that another installation has too would also open that one. */
-function findEditableFile(release: InstalledRelease, { sharedPaths }: InstallationContext): string | undefined {
+/** An edit of a file that another plan has too would also open that one. */
+function findEditableFile(release: InstalledRelease, { sharedPaths }: PlanContext): string | undefined {
   const { editableFile } = release
   if (editableFile === undefined || !sharedPaths.has(editableFile)) return editableFile
   return listValuesPaths(release).findLast(path => !sharedPaths.has(path)) ?? editableFile
 }
 
-export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: InstallationContext): InstallableChart {
-  const { project, installation, reuse } = context
+export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: PlanContext): InstallableChart {
+  const { project, plan, reuse } = context
   const { release, key } = resolved
   const { findUnknown, inputs, ...fields } = describe(resolved, chart, context)
-  const { assumptions = [] } = installation
+  const { assumptions = [] } = plan
   return reuse(`open ${key}`, [...inputs, ...assumptions, ...project.assumeEmpty], () => {
     const definition = {
-      name: `${installation.name}:${key}`,
+      name: `${plan.name}:${key}`,
       helm: chart.folder,
       release: release.name,
       namespace: findKnownNamespace(release),
@@ -132,7 +132,7 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: In
     const open = {
       ...fields,
       description: assumptions.length > 0 ? `${fields.description} (${assumptions.join(', ')})` : fields.description,
-      installation: identifyInstallation(installation),
+      plan: identifyPlan(plan),
       values: release.values,
       ...findUnknown(),
     }
@@ -140,29 +140,26 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: In
   })
 }
 
-export function* buildInstallation(
-  releases: readonly ResolvedRelease[],
-  context: InstallationContext,
-): Task<Target | undefined> {
-  const { installation, project, reuse } = context
-  const { manifests = [] } = installation
-  if (releases.length + manifests.length + installation.unread.length === 0) return undefined
+export function* buildPlan(releases: readonly ResolvedRelease[], context: PlanContext): Task<Target | undefined> {
+  const { plan, project, reuse } = context
+  const { manifests = [] } = plan
+  if (releases.length + manifests.length + plan.unread.length === 0) return undefined
   const builds = [
     ...(yield* mapTask(releases, release => buildRelease(release, context))),
     ...manifests.map(manifest => reuse(`manifest ${manifest.id}`, [manifest], () => buildManifest(manifest, project))),
   ]
-  const ownPaths = [installation.file.path, ...installation.inputs]
+  const ownPaths = [plan.file.path, ...plan.inputs]
   return reuse('target', [...builds, ...ownPaths.map(project.fileAt)], () => ({
     source: 'installation',
-    path: installation.name,
-    installation: identifyInstallation(installation),
+    path: plan.name,
+    plan: identifyPlan(plan),
     files: new Set([...ownPaths, ...builds.flatMap(({ files }) => files)]),
     resources: builds.flatMap(({ resources }) =>
-      resources.map(resource => withAssumptions(resource, installation.assumptions ?? [])),
+      resources.map(resource => withAssumptions(resource, plan.assumptions ?? [])),
     ),
     gaps: [
-      ...installation.unread.map(toUnreadGap),
-      ...[...listSelections(installation), ...(installation.circumstances ?? [])].map(toGapForDiff),
+      ...plan.unread.map(toUnreadGap),
+      ...[...listSelections(plan), ...(plan.circumstances ?? [])].map(toGapForDiff),
       ...builds.flatMap(({ gaps }) => gaps),
     ],
     releases: listReleases(builds),
@@ -170,7 +167,7 @@ export function* buildInstallation(
   }))
 }
 
-function* buildRelease(resolved: ResolvedRelease, context: InstallationContext): Task<Applied> {
+function* buildRelease(resolved: ResolvedRelease, context: PlanContext): Task<Applied> {
   const { release, chart, key } = resolved
   const reuse = context.reuse(`release ${key}`, [], createReuse)
   if (!chart) {
@@ -178,7 +175,7 @@ function* buildRelease(resolved: ResolvedRelease, context: InstallationContext):
       ...release.values.flatMap(layer => ('file' in layer ? layer.file : [])),
       ...listArchivePaths(release).flatMap(path => context.project.fileAt(path) ?? []),
     ]
-    const inputs = [context.installation.file, ...context.installation.inputs.map(context.project.fileAt), ...files]
+    const inputs = [context.plan.file, ...context.plan.inputs.map(context.project.fileAt), ...files]
     return reuse('gap', [...inputs, context.adopted.has(`${release.namespace}/${key}`)], () => ({
       resources: [],
       gaps: toChartGaps(resolved, context),
@@ -214,10 +211,7 @@ const describeRemoteChart = ({ name, version, source }: Extract<ChartReference, 
   inputs: [versionInput(version), { name: 'chart', text: `${source?.repository}/${name}` }],
 })
 
-function toChartGaps(
-  { release, key }: ResolvedRelease,
-  { project, adopted, installation }: InstallationContext,
-): Gap[] {
+function toChartGaps({ release, key }: ResolvedRelease, { project, adopted, plan }: PlanContext): Gap[] {
   const { chart, namespace = 'default', values, unknown, origin } = release
   if (chart.type !== 'remote' && chart.type !== 'archive') return []
   const { why, inputs, ...fields } =
@@ -234,18 +228,13 @@ function toChartGaps(
       ...(isAnywhere && { isForAnyRow: true }),
       // A script often installs a release once, until Flux or Argo CD takes it over. Only a diff then reads this gap.
       scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scope,
-      inputs: [
-        ...inputs,
-        ...inputsOfUnknown(unknown),
-        ...inputsOfValues(values),
-        ...inputsOfCalls(release, installation),
-      ],
+      inputs: [...inputs, ...inputsOfUnknown(unknown), ...inputsOfValues(values), ...inputsOfCalls(release, plan)],
     },
   ]
 }
 
-/** A caller can switch from one of a script's installations to another, as with "deploy.sh prod". */
-function listSelections({ name, alternatives = name, calls = [] }: Installation): string[] {
+/** A caller can switch from one of a script's plans to another, as with "deploy.sh prod". */
+function listSelections({ name, alternatives = name, calls = [] }: InstallPlan): string[] {
   const words = new Set(calls.flatMap(({ text }) => text.split(/[^\w-]+/)))
   const suffixes = name.slice(alternatives.length).match(/[\w-]+/g) ?? []
   return suffixes.some(suffix => words.has(suffix)) ? [`the call that selects ${fileNameOfPath(name)}`] : []

@@ -22,7 +22,7 @@ import {
   type Context,
   formatApplicationTitle,
   formatDeployerTitle,
-  scopeOfInstallation,
+  scopeOfRelease,
   toGapApplication,
 } from './application.ts'
 import { readSourceReference } from './chart-source.ts'
@@ -71,7 +71,7 @@ function readKustomizationSpec(
         cause,
         scope:
           canBeLocal(source) && !canDeployAnywhere(cause, object)
-            ? scopeOfInstallation(spec.text('targetNamespace'), object)
+            ? scopeOfRelease(spec.text('targetNamespace'), object)
             : scopeOfDestination(spec.text('targetNamespace'), IN_ALL_NAMESPACES),
         inputs: [...listGapInputs(object, spec, source, repository), ...variableSources.flatMap(inputsOfVariables)],
       })

@@ -71,14 +71,14 @@ export interface Applied extends Build {
 }
 
 /** The context for reading the applications that an object defines. */
-export interface Reading {
+export interface ReadContext {
   project: Project
   repository: Repository
   /** All ApplicationSets share one budget for running their templates. */
   budget: Budget
 }
 
-export interface Context extends Reading {
+export interface Context extends ReadContext {
   kubernetesVersion: string
   /** The APIs that the cluster's CRDs define, in the groups that this application's charts look up. */
   apis?: readonly string[]
@@ -101,7 +101,7 @@ export const formatDeployerTitle = (object: KubernetesObject): string =>
  * Returns the gap scope of a remote chart or repository. Its objects are assumed to stay in the destination namespace,
  * or else in the installer's namespace.
  */
-export function scopeOfInstallation(destination: string, installer: KubernetesObject): GapScope {
+export function scopeOfRelease(destination: string, installer: KubernetesObject): GapScope {
   const { namespace } = readObjectName(installer)
   if (destination !== '' || namespace === '') return scopeOfDestination(destination)
   return { namespaces: { type: 'nearby', names: [namespace] } }

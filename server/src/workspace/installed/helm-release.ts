@@ -25,7 +25,7 @@ import {
   type Context,
   formatDeployerTitle,
   type ReadableApplication,
-  type Reading,
+  type ReadContext,
   toGapApplication,
   type UnreadApplication,
 } from './application.ts'
@@ -35,7 +35,7 @@ import { inputOfValuesSource, readReleaseValues } from './release-values.ts'
 import { installChart } from './releases.ts'
 
 /** Reads a Flux HelmRelease, using the chart in this repository if there is one, and a remote chart otherwise. */
-export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
+export function readHelmRelease(object: KubernetesObject, { repository, project }: ReadContext): Application {
   const template = structAt(readSpec(object), 'chart', 'spec')
   const path = template.text('chart')
   const source = structAt(template, 'sourceRef')

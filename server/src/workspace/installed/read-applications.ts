@@ -10,7 +10,7 @@ import { resolvePath } from '../files/paths.ts'
 import { fieldInputs } from '../targets/gap-inputs.ts'
 import { listGenerationGaps } from '../targets/generated-objects.ts'
 import { type Build, readObjectName } from '../targets/resource.ts'
-import { type Application, asUnread, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
+import { type Application, asUnread, formatDeployerTitle, type ReadContext, toGapApplication } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
 import { readArgoApplication } from './argo.ts'
 import { readWrittenApplication } from './argo-spec.ts'
@@ -28,7 +28,7 @@ const hasApplications = (object: KubernetesObject): boolean =>
  * Returns the applications that an object defines, meaning everything that a controller applies because of the object.
  * In an unrendered template, they all become gaps.
  */
-export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
+export function readApplications(object: KubernetesObject, reading: ReadContext): Application[] {
   const applications = readApplicationsByKind(object, reading)
   if (!object.document.template) return applications
   const reason = `the objects of ${formatDeployerTitle(object)} (a template that is not rendered)`
@@ -42,7 +42,7 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
 }
 
 /** Dispatches to the reader for the object's kind. Returns an empty list for kinds that create no other objects. */
-function readApplicationsByKind(object: KubernetesObject, reading: Reading): Application[] {
+function readApplicationsByKind(object: KubernetesObject, reading: ReadContext): Application[] {
   switch (deployerKindOf(object)) {
     case 'HelmRelease':
       return [readHelmRelease(object, reading)]
@@ -66,7 +66,7 @@ const getApplicationCache = memoizeByObject((_: Repository) => new WeakMap<Kuber
  * Reads a Flux Kustomization or an Argo CD Application. The result is cached, because it only depends on the object and
  * the repository, which most edits do not change.
  */
-function readWithRepository(object: KubernetesObject, reading: Reading): Application[] {
+function readWithRepository(object: KubernetesObject, reading: ReadContext): Application[] {
   const known = getApplicationCache(reading.repository)
   const read = () =>
     object.kind === 'Application'

@@ -22,10 +22,10 @@ export interface InstallerFiles {
 }
 
 /** Releases that are installed in one cluster: those of a helmfile's environment, or of a job or script. */
-export interface Installation {
+export interface InstallPlan {
   /** Its file, and what tells it from others in that file: "deploy.sh", "helmfile.yaml@prod". It must survive edits of the file. */
   name: string
-  /** Installations with the same `alternatives` are for different clusters, as the environments of one helmfile are. */
+  /** Plans with the same `alternatives` are for different clusters, as the environments of one helmfile are. */
   alternatives?: string | undefined
   /** For example "helm", "helmfile" or "Skaffold". */
   tool: string
@@ -70,7 +70,7 @@ export interface InstalledRelease {
   unknown: readonly Unknown[]
   /** It changes if a placeholder stands for something else. A diff compares it, and never prints it. */
   placeholderSources?: string | undefined
-  /** The values file that an edit goes into. It is plain YAML, and preferably only this installation uses it. */
+  /** The values file that an edit goes into. It is plain YAML, and preferably only this plan uses it. */
   editableFile?: string | undefined
   /** True if the installer switches it off. */
   isDisabled?: boolean | undefined
@@ -78,7 +78,7 @@ export interface InstalledRelease {
 }
 
 export interface InstalledManifest {
-  /** Unique in its installation, and stable across edits: "module.web.kubernetes_role.reader". */
+  /** Unique in its plan, and stable across edits: "module.web.kubernetes_role.reader". */
   id: string
   origin: Origin
   /** A file that is applied as it is, or YAML in which each unknown value is a placeholder. */
@@ -128,7 +128,7 @@ export interface Unknown {
   affectsAllObjects?: boolean | undefined
 }
 
-export type InstallerReader = (files: InstallerFiles) => Installation[]
+export type InstallerReader = (files: InstallerFiles) => InstallPlan[]
 
-/** A reader that computes its installations one by one, so that the editor can answer in between. */
-export type LazyInstallerReader = (files: InstallerFiles) => Iterable<Installation>
+/** A reader that computes its plans one by one, so that the editor can answer in between. */
+export type LazyInstallerReader = (files: InstallerFiles) => Iterable<InstallPlan>
