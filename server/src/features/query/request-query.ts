@@ -2,10 +2,10 @@
 
 import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import type { ExplanationDraft, StepDraft } from '../../analyzers/contract/explanation.ts'
-import { subtractPorts, toPortSet } from '../../analyzers/network-policy/evaluate/port-set.ts'
+import { joinPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { isAdminRequest } from '../../api/admin-request.ts'
 import { hasRejectedDriver } from '../../api/answer-notes.ts'
-import type { ConnectionOutcome } from '../../api/explanation.ts'
+import type { ConnectionOutcome, PortRange } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { completedTask } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -104,7 +104,9 @@ const readConnectionOutcome = ([first]: ExplanationDraft[]): ConnectionOutcome |
 /** Only a request without a port has a list of ports. */
 function lacksPorts(known: ExplanationDraft[], answers: ExplanationDraft[]): boolean {
   const [knownPorts = [], ports] = [known, answers].map(each => readConnectionOutcome(each)?.ports)
-  return ports !== undefined && subtractPorts(toPortSet(knownPorts), toPortSet(ports)).length > 0
+  const isKept = ({ protocol, first, last }: PortRange) =>
+    joinPortRanges(ports ?? []).some(range => range.protocol === protocol && range.first <= first && last <= range.last)
+  return ports !== undefined && !knownPorts.every(isKept)
 }
 
 /**
