@@ -7,7 +7,7 @@ import type { SourceFile } from './source-file.ts'
 import type { WorkTree, WorkTreeSettings } from './work-tree.ts'
 
 /** Pipelines and task runners keep their commands in such fields. */
-const COMMAND_FIELD = /^[ -]*(?:run|\w*script|cmds?|commands?|bash|shell):/m
+const COMMAND_FIELD = /^[ -]*(?:run|\w*script|cmds?|commands?|bash|shell):|^apiVersion: *skaffold\//m
 
 export const isScript = memoizeByObject(
   (file: SourceFile): boolean =>
@@ -30,7 +30,7 @@ export function listScriptsAround({ files, settings }: FilesInWorkTree): SourceF
 }
 
 /** Returns the path from the root of the repository, by which a script names a file. */
-export const nameInWorkTree = (path: string, { settings }: FilesInWorkTree): string =>
+export const nameInWorkTree = (path: string, { settings }: Pick<FilesInWorkTree, 'settings'>): string =>
   settings.findWorkTree?.(path)?.nameOf(path) ?? path
 
 /** Lists the lines that name a path of the work tree. A word does not count if it names another file that exists. */
@@ -49,9 +49,11 @@ export function listScriptLinesNaming(name: string, workTree: WorkTree, scripts 
   })
 }
 
+export const withoutComments = (text: string): string => text.replace(/(?:^|[ \t])#.*/gm, '')
+
 /** A download gets the last step of its URL as its name. A word without "." or "/" is only a path after an option or mkdir. */
 function listPathWords(line: string): string[] {
-  const code = line.replace(/(?:^|\s)#.*/, '').replace(/^[ -]*[\w.-]+:(?= |$)/, '')
+  const code = withoutComments(line).replace(/^[ -]*[\w.-]+:(?= |$)/, '')
   const words = code.replace(/\w+:\/\/\S*\/([^\s/"']+?)(?:\.git)?(?=$|[\s"'])/g, './$1').split(/[\s"'`=<>;,:|&]+/)
   return words
     .map(word => word.replace(/^\w*\(|[/)]+$/g, ''))

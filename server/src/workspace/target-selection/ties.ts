@@ -11,7 +11,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { listScriptsAround, nameInWorkTree } from '../files/named-by-script.ts'
 import { isInsideFolder, resolvePath } from '../files/paths.ts'
-import { listApplyCommands, namesPath } from '../files/script-commands.ts'
+import { appliesPath, listApplyCommands } from '../files/script-commands.ts'
 import { isSamplePath } from '../project/test-data.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { type ObjectName, readObjectName } from '../targets/resource.ts'
@@ -83,14 +83,15 @@ export function createTieTest(snapshot: Snapshot): (a: Folder, b: Folder) => boo
     snapshot
       .memo(listScriptsAround)
       .filter(({ path }) => !isSamplePath(path, {}))
-      .flatMap(listApplyCommands),
+      .flatMap(script => listApplyCommands(script).map(commands => ({ commands, script: script.path }))),
   )
   const listAppliers = memoizeByObject(({ path, target, files }: Folder) => {
     const paths = (isPlain(target) || target.roots ? [...files] : [path]).map(each => nameInWorkTree(each, snapshot))
     const installers = [...(target.plan?.usedPaths ?? [])].flatMap(used => snapshot.files.get(used) ?? [])
     const ofInstallers = installers.flatMap(listApplyCommands)
     return listAllCommands().filter(
-      commands => ofInstallers.includes(commands) || paths.some(each => namesPath(commands, each)),
+      ({ commands, script }) =>
+        ofInstallers.includes(commands) || paths.some(each => appliesPath(commands, script, each)),
     )
   })
   const findPassedPath = ({ path, files }: Folder) =>

@@ -7,7 +7,7 @@ import type { Suspect, Versions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { toIdentity } from '../analysis/admin-paths/identities.ts'
 import { type AdminPath, createPathGraph, listPathLinks, listSubjectPaths } from '../analysis/admin-paths/search.ts'
-import { ACROSS_FOLDERS } from '../analysis/admin-paths/separate-folders.ts'
+import { isOnlyAcrossFolders } from '../analysis/admin-paths/separate-folders.ts'
 import { isAdminStep } from '../analysis/admin-paths/steps.ts'
 import { formatIdentity, formatRoute } from '../analysis/admin-paths/words.ts'
 import { subjectOfHolder } from '../analysis/grants/grants.ts'
@@ -70,9 +70,6 @@ function describeGain(
     owner: path.step.grant.bound?.binding.object,
   }
 }
-
-const isOnlyAcrossFolders = (path: AdminPath): boolean =>
-  listPathLinks(path).every(({ step }) => step.possibility === undefined || step.possibility === ACROSS_FOLDERS)
 
 /** Lists the rules, bindings, workloads, Secrets and service accounts of a path. */
 function listSuspects(path: AdminPath, index: RbacIndex): Suspect[] {

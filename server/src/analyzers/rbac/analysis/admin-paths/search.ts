@@ -9,7 +9,7 @@ import { createEntranceLister, type Entrance, GOAL, listNodeEntrances } from './
 import { createPermissionFinder } from './held-permissions.ts'
 import { type Identity, listIdentities } from './identities.ts'
 import { createRoleGainers } from './role-steps.ts'
-import { createFolderDoubtFinder, type FindFolderDoubt } from './separate-folders.ts'
+import { createFolderDoubtFinder, type FindFolderDoubt, isOnlyAcrossFolders } from './separate-folders.ts'
 import type { Step } from './step.ts'
 import { isAdminStep, listSteps } from './steps.ts'
 
@@ -88,8 +88,9 @@ function choosePath(
     if (!entrance) continue
     const step = (rest && listedStep.possibility === undefined && findDoubt(listedStep, rest)) || listedStep
     const isCertain = step.possibility === undefined && (rest?.isCertain ?? true)
+    const doubt = Number(!isCertain) + Number(!isOnlyAcrossFolders({ step, rest }))
     // Of two steps through the same entrance, the one with fewer permissions is easier to follow.
-    const rank = isAdminStep(step) ? -1 : order + (isCertain ? 0 : open.size) + Number(step.permissions.length > 1) / 2
+    const rank = isAdminStep(step) ? -1 : order + doubt * open.size + Number(step.permissions.length > 1) / 2
     if (rank < (best?.rank ?? Infinity)) best = { identity, step, entrance, rest, isCertain, rank }
   }
   return best

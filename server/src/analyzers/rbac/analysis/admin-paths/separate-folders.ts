@@ -6,7 +6,16 @@ import type { Step } from './step.ts'
 /** Marks a step as only possible if the next step, in `rest`, comes from such a folder. Otherwise returns undefined. */
 export type FindFolderDoubt = (step: Step, rest: { step: Step }) => Step | undefined
 
-export const ACROSS_FOLDERS = 'use an account from another folder'
+const ACROSS_FOLDERS = 'use an account from another folder'
+
+interface Link {
+  step: Step
+  rest: Link | undefined
+}
+
+/** Whether a path has no other doubt. */
+export const isOnlyAcrossFolders = ({ step, rest }: Link): boolean =>
+  (step.possibility ?? ACROSS_FOLDERS) === ACROSS_FOLDERS && (!rest || isOnlyAcrossFolders(rest))
 
 export const createFolderDoubtFinder =
   ({ areTied }: ManifestIndex): FindFolderDoubt =>
