@@ -60,7 +60,10 @@ export const reachCommand: Command<typeof OPTIONS> = {
     'whichrule reach --workload "shop/*" --format svg manifests > shop.svg',
   ],
   usage: ['[OPTIONS] [PATH…]'],
-  notes: ['All files are treated as one cluster. The formats mermaid and svg are diagrams.', PATHS_HELP],
+  notes: [
+    'If installations differ, one is listed, and the others are compared with it. The formats mermaid and svg are diagrams.',
+    PATHS_HELP,
+  ],
   options: OPTIONS,
   exitStatus: '0 success, 1 no pods to list, 2 the command failed, or a file could not be read.',
   run,

@@ -1,13 +1,12 @@
 /** Words the connections and workloads that only other installations have, for all formats and the editor. */
 
 import { formatPortRanges, invertPortRanges } from '../../analyzers/shared/port-ranges.ts'
-import { formatTargetNames } from '../../api/answer-notes.ts'
 import type { ConnectionElsewhere, EndElsewhere, Reach, WorkloadElsewhere } from '../../api/reach.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore, listFirstTexts, PHRASES_LIMIT } from '../../base/wording.ts'
-import { fewParts, formatRuleOfPolicy } from './words.ts'
+import { fewParts, formatInstallations, formatRuleOfPolicy } from './words.ts'
 
 export interface Elsewhere {
   sections: ElsewhereSection[]
@@ -51,12 +50,14 @@ export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.ro
     .flatMap(group => group.map((entry, turn) => ({ entry, turn })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ entry }) => entry)
-  const groups = groupBy(inTurns.slice(0, mostRows), keyOf)
-  const cutEntries = inTurns.slice(mostRows)
-  const cutNames = formatTargetNames([...new Set(cutEntries.flatMap(({ installations }) => installations))])
+  const shownKeys = [...new Set(inTurns.map(keyOf))].slice(0, DISPLAY_LIMITS.items)
+  const shown = new Set(inTurns.filter(entry => shownKeys.includes(keyOf(entry))).slice(0, mostRows))
+  const groups = groupBy(shown, keyOf)
+  const cutEntries = inTurns.filter(entry => !shown.has(entry))
+  const cutNames = formatInstallations([...new Set(cutEntries.flatMap(({ installations }) => installations))])
   return {
     sections: Array.from(groups.values(), group => ({
-      title: `Only in ${formatTargetNames(group[0]?.installations ?? [])}`,
+      title: `Only in ${formatInstallations(group[0]?.installations ?? [])}`,
       rows: group.map(entry => ('from' in entry ? toConnectionRow(entry) : toWorkloadRow(entry))),
     })),
     notes:
@@ -79,7 +80,7 @@ export function listElsewhereSentences(reach: Reach): string[] {
   return [
     ...sections.flatMap(({ title, rows }) => rows.map(row => toSentence(title, row))),
     ...notes,
-    ...(denials.length > 0 ? [`Some connections ${verb} denied in ${formatTargetNames(denyingNames)}.`] : []),
+    ...(denials.length > 0 ? [`Some connections ${verb} denied in ${formatInstallations(denyingNames)}.`] : []),
   ]
 }
 

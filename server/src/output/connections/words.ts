@@ -1,8 +1,9 @@
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import { formatTargetNames, titleOfTarget } from '../../api/answer-notes.ts'
 import type { Reach, ReachRule, ReachSide, ReachVerdict } from '../../api/reach.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { cutList, NAMES_LIMIT, PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
+import { cutList, NAMES_LIMIT, PHRASES_LIMIT, shortenList, truncate } from '../../base/wording.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends", "at least TCP 443". */
 export function formatAllowedPorts({
@@ -67,13 +68,17 @@ export function verdictReasonParts(
   return verdict.deniedElsewhere ? [...parts, { text: `; ${formatDenialsElsewhere(verdict)}` }] : parts
 }
 
+/** The name of an installation lists its targets, and can be very long. */
+export const formatInstallations = (names: readonly string[]): string =>
+  formatTargetNames(names.map(name => truncate(name, DISPLAY_LIMITS.reason)))
+
 /** "denied in overlays/prod", "TCP 9090 may be denied in overlays/prod for 10.0.0.0/8". Empty if no installation denies it. */
 export const formatDenialsElsewhere = memoizeByObject(({ deniedElsewhere = [] }: ReachVerdict): string => {
   const phrases = deniedElsewhere.map(({ installations, ports, addresses, isUncertain }) =>
     [
       ports && formatPortRanges(ports),
       isUncertain && 'may be',
-      `denied in ${formatTargetNames(installations)}`,
+      `denied in ${formatInstallations(installations)}`,
       addresses && `for ${addresses}`,
     ]
       .filter(Boolean)

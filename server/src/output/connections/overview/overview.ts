@@ -1,10 +1,17 @@
 /** Summarizes the allowed connections of many workloads in a short list, for the terminal and the editor. */
-import { formatTargetNames, PASSED_FILES } from '../../../api/answer-notes.ts'
+
+import { PASSED_FILES } from '../../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { formatQuantity } from '../../../base/wording.ts'
-import { formatAllowedPorts, formatDenialsElsewhere, formatInInstallation, listVerdictDependencies } from '../words.ts'
+import {
+  formatAllowedPorts,
+  formatDenialsElsewhere,
+  formatInInstallation,
+  formatInstallations,
+  listVerdictDependencies,
+} from '../words.ts'
 import { findOneSided, findOpenDestinations, isLeftToPlugin, type OpenDestination } from './attention.ts'
 import {
   buildPeerGraph,
@@ -112,7 +119,7 @@ function markDenials(connections: readonly PeerConnection[]): Pick<OverviewRow, 
   const [mark, ...otherMarks] = new Set(verdicts.map(formatDenialsElsewhere))
   if (otherMarks.length === 0) return mark ? { deniedElsewhere: mark } : {}
   const denials = verdicts.flatMap(({ deniedElsewhere = [] }) => deniedElsewhere)
-  const names = formatTargetNames([...new Set(denials.flatMap(({ installations }) => installations))])
+  const names = formatInstallations([...new Set(denials.flatMap(({ installations }) => installations))])
   return {
     deniedElsewhere: `${denials.every(({ isUncertain }) => isUncertain) ? 'may be ' : ''}partly denied in ${names}`,
   }
