@@ -50,6 +50,7 @@ interface PlanSettings extends TestDataSettings {
   targets?: readonly TargetDefinition[] | undefined
   only?: 'configured' | 'selected' | undefined
   isIgnored?: ((uri: string) => boolean) | undefined
+  skipsOtherCharts?: boolean | undefined
 }
 
 type ReaderSettings = Omit<PlanSettings, 'kubernetesVersion' | 'entryPoints'>
@@ -135,7 +136,15 @@ function* readPlans(
     })
     .filter(({ name, alternatives = name, createsCluster }) => !createsCluster && !isSamplePath(alternatives, settings))
     .filter(({ file }) => !isIgnored?.(fileAt(file.path)?.uri ?? ''))
+    .map(plan => (settings.skipsOtherCharts ? withOnlyCharts(plan, charts.folders) : plan))
 }
+
+/** The values files of the other releases stay in use, so that they are not tried for these charts. */
+const withOnlyCharts = (plan: InstallPlan, folders: ReadonlySet<string>): InstallPlan => ({
+  ...plan,
+  inputs: [...plan.inputs, ...plan.releases.flatMap(listValuesPaths)],
+  releases: plan.releases.filter(release => listFolders(release).some(folder => folders.has(folder))),
+})
 
 /** Configured targets replace the releases of an installer. Its other objects still join them, as plain files do. */
 const withoutReleases = (plan: InstallPlan): InstallPlan => ({ ...plan, releases: [] })

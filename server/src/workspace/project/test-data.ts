@@ -24,7 +24,7 @@ export function findTestFolder(path: string, { repository, namedPaths = [] }: Te
 }
 
 const SAMPLE_STEPS = [
-  /(?<![^/._@-])(?:examples?|samples?|e2e|smoke|(?:unit)?tests|testdata|conftest)(?![^/._@-])/,
+  /(?<![^/._@-])(?:examples?(?!\.(?:com|net|org)\b)|samples?|e2e|smoke|(?:unit)?tests|testdata|conftest)(?![^/._@-])/,
   /(?<![^/])docs?\//,
   /(?:(?<![^/])test_[^/]*|_test)\.py\b/,
   // A folder such as envs/test/ or shop-test/ is a real environment.

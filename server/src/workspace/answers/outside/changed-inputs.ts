@@ -48,8 +48,10 @@ function listOverrides(
   surroundings: Surroundings,
 ): SourceFile[] {
   const listInputs = (files: readonly SourceFile[]) => files.flatMap(file => listInputsOf(file, surroundings))
+  const charts = [...surroundings.files.keys()].filter(isChartFile).map(folderOfPath)
+  const isForOtherChart = (path: string) => isNamedAfterOne(path, charts) && !isNamedAfterOne(path, folders)
   const isData = ({ path, text }: SourceFile) =>
-    findChartAround(path, surroundings) === undefined && !/^kind:/m.test(text())
+    findChartAround(path, surroundings) === undefined && !/^kind:/m.test(text()) && !isForOtherChart(path)
   const namesFolder = ({ text }: SourceFile) => folders.some(folder => text().includes(fileNameOfPath(folder)))
   const builders = listBuilders(
     installers.map(({ path }) => path),
@@ -60,9 +62,10 @@ function listOverrides(
 
 function listValues(paths: readonly string[], surroundings: Surroundings): SourceFile[] {
   const charts = paths.filter(isChartFile).map(folderOfPath)
-  const isNamedAfterChart = ({ path }: SourceFile) =>
-    charts.some(folder => hasNameAsWords(path, fileNameOfPath(folder)))
   return findOutsideValues(charts, paths, surroundings).flatMap(({ file, otherOwners }) =>
-    otherOwners.length === 0 || isNamedAfterChart(file) ? file : [],
+    otherOwners.length === 0 || isNamedAfterOne(file.path, charts) ? file : [],
   )
 }
+
+const isNamedAfterOne = (path: string, folders: readonly string[]): boolean =>
+  folders.some(folder => hasNameAsWords(path, fileNameOfPath(folder)))

@@ -2,7 +2,6 @@
 
 import {
   CHART_FILE,
-  fileNameOfPath,
   folderOfPath,
   isKustomization,
   isManifestFileName,
@@ -12,14 +11,17 @@ import {
 } from '../../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
+import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { formatKindAndName } from '../../../objects/changes.ts'
 import { isChart } from '../../charts/chart-target.ts'
 import { isYamlPath } from '../../dependents/references.ts'
-import { isInsideFolder, joinPath, listPathPrefixes } from '../../files/paths.ts'
+import { isInsideFolder, joinPath, listAncestorFolders, listPathPrefixes } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import { isAccountOrPods } from '../../target-selection/query.ts'
+import { readObjectName } from '../../targets/resource.ts'
 import { appliedObjects } from '../../targets/target.ts'
-import { isAboutConnections, isAccessQuery, type QueryContext } from '../context.ts'
+import { isAboutConnections, isAccessQuery, listDecidingPolicies, type QueryContext } from '../context.ts'
+import { listEndNamespaces } from '../ends.ts'
 import type { Row } from '../rows.ts'
 import {
   createNetworkFinder,
@@ -35,7 +37,9 @@ import {
   isInstallerFile,
   listBuilders,
   listInstallersOf,
+  readKind,
   type Surroundings,
+  splitDocuments,
 } from './surroundings.ts'
 
 export interface OutsideFiles {
@@ -68,11 +72,15 @@ export function findOutsideFiles<T>(context: QueryContext<T>, row: Row<T>, surro
   const starts = [...installers, ...findValuesFiles(search), ...policies]
   const untried = Math.max(mentioning.length - INPUT_LIMITS.scenarios, 0)
   if (starts.length === 0) return { files: [], untried }
-  const seeds = [...starts, ...findCopiesOfEnds(search)]
+  const seeds = [...starts, ...findFilesOfEnds(search, starts), ...findNamespaces(search, policies)]
   const builders = listBuilders([...rowPaths, ...seeds.map(({ path }) => path)], surroundings)
-  const inputs = [...seeds, ...builders].flatMap(file => listInputsOf(file, surroundings))
+  const inputs = [...seeds, ...builders]
+    .flatMap(file => listInputsOf(file, surroundings))
+    .filter(createInputTest(search))
   return { files: [...new Set([...seeds, ...builders, ...inputs, ...findSources(builders, surroundings)])], untried }
 }
+
+const PATCHES = /^[ -]*(?:patches\w*|replacements):/m
 
 function sortByNearness(files: readonly SourceFile[], [origin = '']: readonly string[]): SourceFile[] {
   const countShared = ({ path }: SourceFile) =>
@@ -84,7 +92,7 @@ function sortByNearness(files: readonly SourceFile[], [origin = '']: readonly st
 function createPolicyFinder<T>({ row, surroundings, rowPaths }: Search<T>, finder: PolicyFinder) {
   const listRowBuilders = once(() => listBuilders(rowPaths, surroundings))
   const titles = new Set(row.cluster.targets.flatMap(appliedObjects).map(formatKindAndName))
-  const patchesRow = (file: SourceFile) => /patch|replacements/.test(file.text()) && listRowBuilders().includes(file)
+  const patchesRow = (file: SourceFile) => PATCHES.test(file.text()) && listRowBuilders().includes(file)
   return (file: SourceFile): SourceFile[] => {
     if (isKustomization(file.path) || isApplicationFile(file)) return patchesRow(file) ? [file] : []
     const objects = readMatchingObjects(file, finder.isMentioned)
@@ -109,14 +117,63 @@ function findValuesFiles<T>(search: Search<T>): SourceFile[] {
   ])
 }
 
-/** Another environment has a file of the same name with the same account or workload. Without it, its policies would join the row. */
-function findCopiesOfEnds<T>({ context: { query }, surroundings, rowPaths }: Search<T>): SourceFile[] {
-  const fileNames = new Set(rowPaths.filter(path => !isKustomization(path)).map(fileNameOfPath))
+const END_KINDS = ['ServiceAccount', ...WORKLOAD_KINDS]
+
+/**
+ * Finds the accounts or workloads of a request next to each file. The row may lack an end. And without its own copy of the ends,
+ * the policies of another environment would join the row.
+ */
+function findFilesOfEnds<T>({ context: { query }, surroundings }: Search<T>, files: readonly SourceFile[]) {
   const names = query.participants.filter(isAccountOrPods).flatMap(({ name }) => name ?? [])
-  const copies = surroundings.outside.filter(
-    ({ path, text }) => fileNames.has(fileNameOfPath(path)) && names.some(name => text().includes(`name: ${name}`)),
+  const withEnds = listFilesWith(END_KINDS, names, surroundings)
+  const folders = new Set(files.map(({ path }) => folderOfPath(path)))
+  const nearest = [...folders].flatMap(folder => {
+    const shared = listAncestorFolders(joinPath(folder, 'file')).find(each =>
+      withEnds.some(({ path }) => isInsideFolder(path, each)),
+    )
+    return withEnds
+      .filter(({ path }) => shared !== undefined && isInsideFolder(path, shared))
+      .slice(0, INPUT_LIMITS.alternatives)
+  })
+  return [...new Set(nearest)]
+}
+
+/** A policy can select a namespace by the labels of its manifest. */
+function findNamespaces<T>({ context: { query }, row, surroundings }: Search<T>, policies: readonly SourceFile[]) {
+  const selectsNamespaces = policies.some(({ text }) => /namespaceSelector|namespace\.labels/.test(text()))
+  const names = selectsNamespaces ? listEndNamespaces(row.cluster.targets, query.participants) : []
+  return listFilesWith(['Namespace'], names, surroundings).slice(0, INPUT_LIMITS.alternatives)
+}
+
+/** Lists the outside files with a document of one of these kinds, whose first name is one of these. */
+function listFilesWith(kinds: readonly string[], names: readonly string[], { outside }: Surroundings): SourceFile[] {
+  const isWanted = (text: string) =>
+    kinds.includes(readKind(text) ?? '') && names.includes(/\bname: *["']?([\w.-]+)/.exec(text)?.[1] ?? '')
+  return outside.filter(
+    ({ path, text }) =>
+      isYamlPath(path) &&
+      names.some(name => ['', '"', "'"].some(quote => text().includes(`name: ${quote}${name}`))) &&
+      splitDocuments(text()).some(isWanted),
   )
-  return sortByNearness(copies, rowPaths).slice(0, INPUT_LIMITS.alternatives)
+}
+
+const BUILD_KIND =
+  /^kind: *["']?\w*(?:Kustomization|Component|Transformer|Release|Application|ApplicationSet|Repository)\b/m
+
+/** A manifest only matters if it is a part of a build, or names an end, a policy or values. The rest of a kustomization is left out. */
+function createInputTest<T>({ context: { query }, row }: Search<T>): (file: SourceFile) => boolean {
+  const policyNames = listDecidingPolicies(query, row.value).map(object => readObjectName(object).name)
+  const words = [
+    'values',
+    ...(isAccessQuery(query) ? policyNames : []),
+    ...query.participants.flatMap(({ name }) => name ?? []),
+  ]
+  return ({ path, text }) =>
+    !isYamlPath(path) ||
+    path.includes('templates/') ||
+    !/^kind:/m.test(text()) ||
+    BUILD_KIND.test(text()) ||
+    words.some(word => text().includes(word))
 }
 
 /** Lists what a file needs to be built. A kustomization only gets its own files, because its other resources have no policy for the row. */
@@ -137,6 +194,7 @@ export function listInputsOf(file: SourceFile, surroundings: Surroundings): Sour
   const named = listNamedPaths(file)
     .filter(path => !isInsideFolder(file.path, path))
     .flatMap(listBelow)
+    .filter(path => findChartAround(path, surroundings) === undefined || /(?:^|\/)values[^/]*$/.test(path))
   return toFiles([...ofModule, ...named.filter(path => isManifestFileName(path) || mayMatterToInstallers(path))])
 }
 

@@ -37,7 +37,7 @@ import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { withScenarios } from '../scenarios/list.ts'
 import { extendRowName } from '../scenarios/trials.ts'
 import { findOutsideFiles } from './find-files.ts'
-import { readSurroundings, type Surroundings, withoutDefinitions } from './surroundings.ts'
+import { readSurroundings, type Surroundings, toSnapshotFile } from './surroundings.ts'
 
 export interface OutsideRow<T> extends Row<T> {
   /** True if it installs a chart or module of the passed files, and so can override an edit of their values. */
@@ -115,7 +115,7 @@ const createWiderSnapshots = (passed: Snapshot) =>
     const moved = Array.from(passed.files.values(), file =>
       toUri(file.uri) === file.uri ? file : withUri(file, toUri(file.uri)),
     )
-    const further = names.flatMap(name => files.get(name) ?? []).map(file => withoutDefinitions(file, uriOf(file.path)))
+    const further = names.flatMap(name => files.get(name) ?? []).map(file => toSnapshotFile(file, uriOf(file.path)))
     const { targets, only, ...settings } = passed.settings
     const snapshot = createSnapshot(
       distinctBy([...moved, ...further], ({ path }) => path).sort((a, b) => (a.uri < b.uri ? -1 : 1)),
@@ -126,6 +126,7 @@ const createWiderSnapshots = (passed: Snapshot) =>
         namedPaths: [root],
         input: 'folders',
         findWorkTree: undefined,
+        skipsOtherCharts: true,
         namespacesByFile: new Map(
           names.flatMap(name => {
             const namespace = namespaceOf(name)

@@ -1,9 +1,10 @@
 /** Says for each kind of request which outside policies can matter. Only the documents whose text fits are parsed. */
 
+import type { Participant } from '../../../analyzers/contract/reads.ts'
 import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { createRoleTest, readRoleName } from '../../../analyzers/rbac/reads.ts'
 import { CHART_FILE } from '../../../base/file-names.ts'
-import { memoize } from '../../../base/memoize.ts'
+import { memoize, once } from '../../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -21,7 +22,7 @@ import { appliedObjects } from '../../targets/target.ts'
 import { isFinalValue, type QueryContext, toSelectionQuery } from '../context.ts'
 import { listEndNamespaces } from '../ends.ts'
 import type { Row } from '../rows.ts'
-import { isDefinition, listBuilders, listInstallersOf, type Surroundings, splitDocuments } from './surroundings.ts'
+import { listBuilders, listInstallersOf, type Surroundings, splitDocuments } from './surroundings.ts'
 
 export interface Search<T> {
   context: QueryContext<T>
@@ -43,9 +44,7 @@ export const readMatchingObjects = (
 ): readonly KubernetesObject[] =>
   fileOfText({
     uri: file.uri,
-    text: splitDocuments(file.text())
-      .filter(text => !isDefinition(text) && matches(text))
-      .join(''),
+    text: splitDocuments(file.text()).filter(matches).join(''),
   }).objects()
 
 export const findChartAround = (path: string, { files }: Surroundings): string | undefined =>
@@ -55,6 +54,7 @@ export const findChartAround = (path: string, { files }: Surroundings): string |
 export function createNetworkFinder<T>({
   context: { query, namespacesFor },
   row,
+  rowPaths,
   surroundings,
 }: Search<T>): PolicyFinder {
   const ends = query.participants.map(end => describeEnd(end, row.cluster.targets))
@@ -63,6 +63,15 @@ export function createNetworkFinder<T>({
     Array.from(text().matchAll(/(?:amespace["']?[:=]|\s-n|--namespace)[ =]*["']?([\w-]+)/g)).some(([, name = '']) =>
       namespaces.includes(name),
     )
+  const listRowBuilders = once(() => listBuilders(rowPaths, surroundings))
+  function hasNamespaceInValues(chart: string): boolean {
+    const words =
+      surroundings.files
+        .get(joinPath(chart, 'values.yaml'))
+        ?.text()
+        .split(/[^\w-]+/) ?? []
+    return query.participants.some(({ namespace = '' }) => namespace !== '' && words.includes(namespace))
+  }
   function canApply(policy: KubernetesObject, path: string): boolean {
     if (!NETWORK_POLICY_KINDS.includes(policy.kind ?? '')) return false
     if (!isNamespaced(policy)) return true
@@ -72,16 +81,22 @@ export function createNetworkFinder<T>({
     if (namespace && !hasPlaceholder(namespace))
       return namespaces.includes(namespace) && ends.some(end => isIn(end, namespace) && selects(end))
     // The labels of an end that the row lacks are unknown, and most policies are for their own pods.
-    if (!ends.some(end => (end.labels.length > 0 ? selects(end) : !requiresLabel(policy)))) return false
+    const maySelect = (end: EndPods, i: number) =>
+      end.labels.length > 0 ? selects(end) : !requiresLabel(policy) || namesEnd(policy, query.participants[i])
+    if (!ends.some(maySelect)) return false
     const chart = findChartAround(path, surroundings)
     const builders = chart === undefined ? listBuilders([path], surroundings) : listInstallersOf([chart], surroundings)
-    return builders.length > 0 ? builders.some(setsNamespace) : chart === undefined
+    if (builders.some(builder => setsNamespace(builder) || listRowBuilders().includes(builder))) return true
+    return chart === undefined ? builders.length === 0 : Boolean(namespace) && hasNamespaceInValues(chart)
   }
   return {
     isMentioned: text => text.includes('NetworkPolicy'),
     listNeededFiles: (policy, file) => (canApply(policy, file.path) ? [file] : []),
   }
 }
+
+const namesEnd = ({ document }: KubernetesObject, end: Participant | undefined): boolean =>
+  end?.name !== undefined && document.text.split(/[^\w-]+/).includes(end.name)
 
 const isIn = ({ namespaces }: EndPods, namespace: string): boolean =>
   namespaces.some(name => canBeSameNamespace(name, namespace))

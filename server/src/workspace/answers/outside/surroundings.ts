@@ -11,9 +11,11 @@ import {
   mayMatterToInstallers,
 } from '../../../base/file-names.ts'
 import { memoize, once } from '../../../base/memoize.ts'
+import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { createSettingsLookup } from '../../dependents/configurations.ts'
 import { isYamlPath, listPossibleValuesFiles } from '../../dependents/references.ts'
 import { mayAffectReleases } from '../../files/deployers.ts'
+import { withoutComments } from '../../files/named-by-script.ts'
 import { hasNameAsWords, isInsideFolder, joinPath, listAncestorFolders, listFolders } from '../../files/paths.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import { fileOfText, withUri } from '../../files/source-file.ts'
@@ -23,7 +25,7 @@ import type { Snapshot } from '../../snapshot/snapshot.ts'
 
 export interface Surroundings {
   workTree: WorkTree
-  /** All files of the work tree. Those of the snapshot have its text. */
+  /** All files of the work tree, without the documents that no request reads. */
   files: ReadonlyMap<string, SourceFile>
   /** The direct children of each folder. */
   folders(): ReadonlyMap<string, readonly string[]>
@@ -44,7 +46,7 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
   const [firstUri = ''] = passed.keys()
   const workTree = isPicked || settings.hasAllFiles?.() ? undefined : settings.findWorkTree?.(firstUri)
   if (!workTree?.hasGit || isSamplePath(workTree.nameOf(firstUri) ?? '', {})) return undefined
-  const scanned = workTree.scan().files
+  const scanned = workTree.scan().files.map(toSearchedFile)
   const passedNames = new Set(Array.from(passed.keys(), workTree.nameOf))
   const configurationOf = createSettingsLookup(scanned)
   const outside = scanned.filter(
@@ -58,8 +60,9 @@ export function readSurroundings({ files: passed, settings }: Snapshot): Surroun
   )
   const files = new Map(scanned.map(file => [file.path, file]))
   const folders = once(() => listFolders(files.keys()))
+  const lastSteps = once(() => new Set(['.', '..', ...[...files.keys(), ...folders().keys()].map(fileNameOfPath)]))
   const listNamedPaths = memoize((file: SourceFile) =>
-    findNamedPaths(file, path => files.has(path) || folders().has(path)),
+    findNamedPaths(file, lastSteps(), path => files.has(path) || folders().has(path)),
   )
   const builds = once(() =>
     outside.filter(file => isKustomization(file.path) || isChartFile(file.path) || isApplicationFile(file)),
@@ -94,31 +97,62 @@ export const isInstallerFile = (file: SourceFile): boolean => mayCallInstaller(f
 export const isApplicationFile = ({ path, text }: SourceFile): boolean =>
   isYamlPath(path) && /apiVersion: *["']?(?:(?:kustomize|helm)\.toolkit\.fluxcd\.io|argoproj\.io)\/v/.test(text())
 
-export const splitDocuments = (text: string): string[] => text.split(/(?=^---)/m)
+/** A pattern for the start of a line takes much longer. */
+export const splitDocuments = (text: string): string[] =>
+  text.split('\n---').map((part, i, { length }) => `${i > 0 ? '---' : ''}${part}${i < length - 1 ? '\n' : ''}`)
 
-export const isDefinition = (text: string): boolean => text.includes('kind: CustomResourceDefinition')
+/** Policies, their ends, and what installs them or holds their values. */
+const READ_KIND =
+  /(?:Policy|Role|Binding|Account|Namespace|Service|Set|List|ConfigMap|Secret|Kustomization|Component|Transformer|Release|Application|Repository|Instance|Group)$/
 
-/** CRDs can be megabytes long, and decide no request. The other documents stay in their lines. */
-export function withoutDefinitions(file: SourceFile, uri: string): SourceFile {
-  if (!isYamlPath(file.path) || file.path.includes('templates/') || !isDefinition(file.text()))
-    return withUri(file, uri)
-  const documents = splitDocuments(file.text()).map(text => (isDefinition(text) ? text.replace(/[^\r\n]+/g, '') : text))
-  return fileOfText({ uri, text: documents.join('') })
+export const readKind = (document: string): string | undefined => /^kind: *["']?(\w+)/m.exec(document)?.[1]
+
+function isUnread(text: string): boolean {
+  const kind = readKind(text)
+  return kind !== undefined && !READ_KIND.test(kind) && !WORKLOAD_KINDS.includes(kind) && /^apiVersion:/m.test(text)
 }
+
+const isPlainYaml = (path: string): boolean => isYamlPath(path) && !path.includes('templates/')
+
+/** A CRD can be megabytes long, and would be searched many times. The other documents stay in their lines. */
+function blankUnreadKinds(text: string): string {
+  const documents = splitDocuments(text)
+  return documents.some(isUnread)
+    ? documents.map(each => (isUnread(each) ? keepLineBreaks(each) : each)).join('')
+    : text
+}
+
+function keepLineBreaks(text: string): string {
+  let count = 0
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) count++
+  return '\n'.repeat(count)
+}
+
+/** Only the text of such a file can be used. */
+const toSearchedFile = (file: SourceFile): SourceFile =>
+  isPlainYaml(file.path) ? { ...file, text: once(() => blankUnreadKinds(file.text())) } : file
+
+/** Converts a file of the surroundings to one of a snapshot. */
+export const toSnapshotFile = (file: SourceFile, uri: string): SourceFile =>
+  isPlainYaml(file.path) && file.unreadReason === undefined
+    ? fileOfText({ uri, text: file.text() })
+    : withUri(file, uri)
 
 /** A word with a variable at its start is a path from there on. One with a later variable names the folder before it. */
 const PATH_WORD = /(?:file:\/\/|[})]\/|\$\w+\/)?([\w.@-]+(?:\/[\w.@-]+)*)(\/?[$*{])?/g
 
 /** A kustomization names paths from its folder. A script or an application can start in any folder above it. */
-function findNamedPaths(file: SourceFile, exists: (path: string) => boolean): string[] {
+function findNamedPaths(file: SourceFile, lastSteps: ReadonlySet<string>, exists: (path: string) => boolean): string[] {
   const isRelative = isKustomization(file.path) || isChartFile(file.path)
   const bases = isRelative ? [folderOfPath(file.path)] : listAncestorFolders(file.path)
-  const code = file.text().replace(/(?:^|\s)#.*/g, '')
+  const code = withoutComments(file.text())
   const words = Array.from(code.matchAll(PATH_WORD), ([, word = '', rest]) =>
     rest === undefined || rest.startsWith('/') ? word : folderOfPath(word),
   )
   const paths = [...new Set(words)].flatMap(word =>
-    word === '' ? [] : (bases.map(base => joinPath(base, word)).find(exists) ?? []),
+    word !== '' && lastSteps.has(fileNameOfPath(word))
+      ? (bases.map(base => joinPath(base, word)).find(exists) ?? [])
+      : [],
   )
   return [...new Set(paths)].filter(path => path !== file.path)
 }
