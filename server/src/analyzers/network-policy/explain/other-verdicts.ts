@@ -30,6 +30,7 @@ import { createPeerContext } from '../evaluate/selection.ts'
 import type { Peer } from '../model/model.ts'
 import type { DoubtedConnection } from './opposite-assumptions.ts'
 import type { EvaluatedConnection } from './outcome.ts'
+import { isPrivateAddress } from './pod-addresses.ts'
 import { resolveDestination, resolveTargetPort } from './resolve-ends.ts'
 import { listServicesOfPod } from './service-port.ts'
 
@@ -93,13 +94,19 @@ function listReplacedSources(
   const ports = subtractPorts(mayAllow, mayDeny).filter(
     ({ reasons }) => reasons.length > 0 && reasons.every(needsAddress),
   )
+  // A client in a private network may also reach the pod directly, which is what a request without a Service asks.
+  const isDirect = !named && from.type === 'address' && from.ip !== undefined && isPrivateAddress(from.ip)
   return services.map(({ title, targetPorts }) => {
     const doubt = {
       on: `whether Service ${title} keeps the client's address`,
       holdsIf: `Service ${title} keeps the client's address`,
       note: `The pod may see a node's address instead of ${from.title}, unless Service ${title} has externalTrafficPolicy: Local`,
     }
-    return { ports: intersectPorts(ports, targetPorts), findDoubt: () => doubt }
+    return {
+      ports: intersectPorts(ports, targetPorts),
+      findDoubt: () => (isDirect ? undefined : doubt),
+      formatNote: () => doubt.note,
+    }
   })
 }
 

@@ -37,6 +37,8 @@ const KNOWN_RANGES = [
   }),
 ]
 
+export const isPrivateAddress = (ip: IpAddress): boolean => KNOWN_RANGES.some(({ cidr }) => containsIp(cidr, ip))
+
 /** Finds the range in which the peer of `selectedEnd` can be a pod. A flow of Cilium would have named the pod. */
 export function findPossiblePodRange(
   peer: Endpoint,

@@ -66,6 +66,7 @@ function guessAbsentFolders<T>(context: QueryContext<T>, row: Row<T>): Trial[] {
       if (isTiedToEnds(folder)) return completedTask([])
       // A baseline and its exceptions can be tied to each other.
       const absent = withPolicies.filter(each => areTied(folder, each) && !isTiedToEnds(each))
+      if (absent.length === folders.length) return completedTask([])
       const scenario = leaveOut(context, row, folder.path, absent.map(toOmission))
       return completedTask([{ ...scenario, type: 'absent folder' }])
     }
