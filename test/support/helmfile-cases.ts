@@ -41,12 +41,12 @@ export const HELMFILE_CASES: readonly HelmfileCase[] = [
   - {name: items, values: [1, "b,c"]}
   - {name: version, value: 1.10}
   - {name: empty, value: ""}
-  - {name: text, file: a.txt}
+  - {name: both, value: a, file: a.txt}
 `,
-      'a.txt': '{1, 2}\n',
+      'a.txt': 'b',
     },
     releases: {
-      'default/web': { 'a.b': 'x,y', list: [{ on: true }], items: [1, 'b,c'], version: '1.10', text: '{1, 2}\n' },
+      'default/web': { 'a.b': 'x,y', list: [{ on: true }], items: [1, 'b,c'], version: '1.10', both: 'a' },
     },
   },
   {
@@ -113,18 +113,18 @@ bases: [base.yaml.gotmpl]
     releases: { 'default/db': {}, 'default/web': {} },
   },
   {
-    title: 'child helmfiles with values and selectors',
+    title: 'child helmfiles with values',
     environment: 'prod',
     files: {
       'helmfile.yaml': `environments: {prod: {values: [{hidden: 1}]}}
 ---
 helmfiles:
-- {path: apps/*/helmfile.yaml.gotmpl, values: [{b: 2}], selectors: [name!=db]}
+- {path: apps/*/helmfile.yaml.gotmpl, values: [{b: 2}]}
 - skipped.yaml
 `,
       'apps/a/helmfile.yaml.gotmpl': `environments: {prod: {values: [{a: 1, b: 1}]}}
 ---
-releases: [{name: web, chart: ../../shop, values: [{{ toJson .Values }}]}, {name: db, chart: ../../shop}]`,
+releases: [{name: web, chart: ../../shop, values: [{{ toJson .Values }}]}]`,
       'apps/b/helmfile.yaml.gotmpl': 'releases: [{name: undeclared, chart: ../../shop}]',
       'apps/c/helmfile.yaml.gotmpl': 'environments: {dev: {}}\n---\nreleases: [{name: dev, chart: ../../shop}]',
       'skipped.yaml': `releases: [${shop('', 'skipped')}]`,
@@ -173,7 +173,7 @@ releases:
       'v/v.yaml.gotmpl': `big: "{{ .StateValues.big }} {{ eq .Values.map.a 1 }} {{ .Release.Labels.tier }}"
 nil: {{ .Values | getOrNil "no.key" | default "none" }}
 exists: [{{ isFile "a.yaml" }}, {{ isFile "b.yaml" }}, {{ isDir "../shop" }}]
-file: {{ readFile "a.yaml" | fromYaml | setValueAtPath "x.y" 2 | toYaml | nindent 2 }}
+file: {{ readFile "a.yaml" | fromYaml | toYaml | nindent 2 }}
 greeting: {{ include "greet" . }}
 tpl: {{ tpl "{{ .a | required \\"a\\" }}" .Values.map }}
 yaml: {{ toYaml .Values.map | quote }}
@@ -185,12 +185,51 @@ yaml: {{ toYaml .Values.map | quote }}
         big: '10000000 true db',
         nil: 'none',
         exists: [true, false, true],
-        file: { x: { y: 2, z: 1 } },
+        file: { x: { y: 1, z: 1 } },
         greeting: 'hello web',
         tpl: 1,
         yaml: 'a: 1\n',
       },
     },
+  },
+  {
+    title: 'null only replaces a state value of the same list',
+    files: {
+      'helmfile.yaml.gotmpl': `values: [{a: 1, map: {x: 1}}]
+environments: {default: {values: [{a: null, map: {x: null}, b: 1, c: 1}, {b: null}]}}
+---
+environments: {default: {values: [{c: null}]}}
+---
+releases: [${shop('values: [{seen: {{ list .Values.a .Values.map.x .Values.b .Values.c | toJson }} }]')}]`,
+    },
+    releases: { 'default/web': { seen: [1, 1, null, 1] } },
+  },
+  {
+    title: 'defaultInherit',
+    files: {
+      'helmfile.yaml': `defaultInherit: common
+templates: {common: {namespace: prod, values: [{a: 1}]}}
+releases:
+- ${shop()}
+- ${shop('inherit: [{template: common, except: [values]}]', 'db')}
+`,
+    },
+    releases: { 'prod/web': { a: 1 }, 'prod/db': {} },
+  },
+  {
+    title: 'a condition on its name declares the environment',
+    environment: 'prod',
+    files: {
+      'helmfile.yaml.gotmpl': `environments:
+{{ if eq .Environment.Name "default" }}
+  default: {}
+{{ else if hasPrefix "pro" .Environment.Name }}
+  prod: {values: [{a: 1}]}
+{{ end }}
+---
+${PRINTS_STATE}`,
+    },
+    releases: { 'default/web': { a: 1 } },
   },
   {
     title: 'the folder helmfile.d',

@@ -27,6 +27,18 @@ describe('known values', () => {
   for (const helmfileCase of HELMFILE_CASES)
     test(helmfileCase.title, () => assert.deepEqual(renderCase(helmfileCase), objectsIn(printExpected(helmfileCase))))
 
+  test.each([true, false])('a conditionTemplate gives %s', isOn => {
+    const { isDisabled, unknown } = readRelease(
+      `values: [{a: ${isOn}}]\n---\n${WEB}  conditionTemplate: "{{\`{{ .Values.a }}\`}}"`,
+    )
+    assert.deepEqual([isDisabled, unknown], [!isOn, []])
+  })
+
+  test('an unknown condition can change the values that version 0 reads in the same part', () => {
+    const text = `environments: {default: {values: [{a: {{ if env "X" }}1{{ else }}2{{ end }} }]}}\n${WEB}  values: [a: {{ .Values.a }}]`
+    assert.deepEqual(listUnknownKeys(readRelease(text)), ['a'])
+  })
+
   test('version 0 renders a .yaml file with the values of the same part', () => {
     const text = `environments: {default: {values: [{a: 1}]}}\n${WEB}  values:\n  - a: {{ .Values | get "a" 2 }}`
     assert.deepEqual(
@@ -77,11 +89,25 @@ describe('unknown values', () => {
     [`${WEB}  values: [{{ env "X" | default "a" }}.yaml]\n  missingFileHandler: Warn`, ['*']],
     [`${WEB}  jsonPatches: [{patch: []}]`, ['*']],
     [`helmDefaults: {postRenderer: edit}\n${WEB}`, ['*']],
+    [`${WEB}  set: [{name: a.b, file: a.txt}, {name: a.b, value: 1}]`, ['a.b']],
+    [`${WEB}  valuesPathPrefix: env/`, ['*']],
+    [`helmDefaults: {args: [--set, "a=1,b[0].c=2", --wait]}\n${WEB}`, ['a', 'b']],
+    [`helmDefaults: {syncArgs: [-f missing.yaml]}\n${WEB}`, ['*']],
+    [`helmDefaults: {args: [--wait]}\n${WEB}`, []],
+    [`environments: {default: {mergeStrategy: fallback}}\n${WEB}`, ['*']],
     [`${WEB}  hooks: [{command: rm}]`, []],
     [`environments: {default: {values: [missing.yaml]}}\n---\n${WEB}  installed: {{ .Values.on }}`, ['*', '*']],
   ])('the helmfile %j leaves %j unknown', (text, keys) => {
     const release = readRelease(text)
     assert.deepEqual([release.name, release.isDisabled, listUnknownKeys(release)], ['web', false, keys])
+  })
+
+  test.each(['selectors: [name=db]', 'inherits: [templates]'])('a child with %s is uncertain', field => {
+    const { unknown } = readRelease(`helmfiles: [{path: child.yaml, ${field}}]`, { 'child.yaml': WEB })
+    assert.deepEqual(
+      unknown.map(({ affectsAllObjects }) => affectsAllObjects),
+      [true],
+    )
   })
 
   test('a default of a variable only counts outside of the values', () => {
@@ -98,6 +124,77 @@ describe('unknown values', () => {
     assert.deepEqual(valuesOf(readRelease(`${WEB}  values: [a.yaml]`, { 'a.yaml': 'a: ref+vault://a' })), {
       a: PLACEHOLDER,
     }))
+})
+
+describe('command lines', () => {
+  const FILES = { 'a.yaml': 'a: {b: 1}\nc: [1]', 'ci/near.yaml': 'd: 1' }
+  const readKeys = (text: string, path = 'ci/deploy.sh') =>
+    listUnknownKeys(readRelease(WEB, { ...FILES, [path]: text }))
+
+  test.each([
+    ['helmfile apply --set a.b=$X,c=1 --set=d="x y"', ['a.b', 'c', 'd']],
+    ['cd x && helmfile \\\n  sync --values a.yaml', ['a.b', 'c']],
+    ['helmfile sync --values ./near.yaml', ['d']],
+    ['helmfile apply --values "$FILE"', ['*']],
+    ['helmfile apply --set $PAIR', ['*']],
+    ['helmfile --state-values-file missing.yaml apply', ['*']],
+    ['helmfile apply --args "--set a=1 -f near.yaml"', ['a', 'd']],
+    ['helmfile apply --args "--set a=1 $MORE"', ['a', '*']],
+    ['helmfile apply --args "--timeout $SECONDS"', []],
+    ['FLAGS="--set a=1"\nhelmfile apply $FLAGS', ['a']],
+    ['helmfile "$1" --set a=1', ['a']],
+    ['helmfile template --set a=1 | kubectl apply -f -', ['a']],
+    ['helmfile template --set a=$X > out.yaml', []],
+    ['helmfile diff --set a=$X && helmfile apply', []],
+    ['helmfile lint --set a=1; helm upgrade x y --set b=1', []],
+    ['echo "Run helmfile apply --set a=1"', []],
+    ['cat <<EOF\n  helmfile apply --set a=1\nEOF', []],
+    ['# helmfile apply --set a=1', []],
+    ['kind create cluster\nhelmfile apply --set a=1', []],
+    ['helmfile -e other apply --set a=1', []],
+  ])('the script %j leaves %j unknown', (text, keys) => assert.deepEqual(readKeys(text), keys))
+
+  test.each([
+    ['Makefile', 'HELMFILE := helmfile --set a=1\ndeploy:\n\t@$(HELMFILE) apply --set b=1', ['b', 'a']],
+    ['Makefile', 'local:\n\tminikube start\n\thelmfile sync --set a=1\nup:\n\thelmfile sync --set b=1', ['b']],
+    ['.github/workflows/a.yml', '- with:\n    helmfile-args: apply --set a=${{ x || y }} --set b=1', ['a', 'b']],
+    ['.github/workflows/a.yml', '- name: helmfile apply --set a=1', []],
+    ['package.json', '{"scripts": {"deploy": "helmfile apply --set a=1", "b": "c --set d=1"}}', ['a']],
+    ['deploy.py', 'run(["helmfile", "apply", "--set", "a=1"])', ['a']],
+    ['README.md', 'helmfile apply --set a=1', []],
+  ])('%s with %j leaves %j unknown', (path, text, keys) => assert.deepEqual(readKeys(text, path), keys))
+
+  test.each(['--state-values-set a.b=1', '--state-values-file a.yaml'])('%s gives placeholders', flag => {
+    const helmfile = `values: [{a: {b: 0, d: 0}}]\n---\n${WEB}  values: [{{ toJson .Values.a }}]`
+    const release = readRelease(helmfile, { ...FILES, 'deploy.sh': `helmfile ${flag} apply` })
+    assert.deepEqual([valuesOf(release), listUnknownKeys(release)], [{ b: PLACEHOLDER, d: 0 }, []])
+  })
+
+  test.each([
+    ['helmfile -f "$ROOT/site-a.yaml" apply', ['site-a.yaml']],
+    ['helmfile --file=site-$1.yaml sync', ['site-a.yaml', 'site-b.yaml']],
+    ['helmfile -f site-a.yaml lint', []],
+    ['helmfile -f "$1.yaml" apply', []],
+  ])('%s names %j', (script, names) =>
+    assert.deepEqual(
+      readTexts({ 'site-a.yaml': WEB, 'site-b.yaml': WEB, 'deploy.sh': script }).map(({ name }) => name),
+      names,
+    ),
+  )
+
+  test('each file of state values has its own text for a diff', () => {
+    const script = 'helmfile --state-values-file a.yaml --state-values-file ci/near.yaml apply'
+    const texts = readRelease(WEB, { ...FILES, 'deploy.sh': script }).unknown.map(({ text }) => text)
+    assert.ok(Object.values(FILES).every(content => texts.join().includes(content)))
+  })
+
+  test('a command that names a helmfile passes nothing to another', () => {
+    const plans = readTexts({ [ROOT]: WEB, 'site.yaml': WEB, 'deploy.sh': 'helmfile -f site.yaml apply --set a=1' })
+    assert.deepEqual(
+      plans.map(({ releases }) => releases.flatMap(listUnknownKeys)),
+      [[], ['a']],
+    )
+  })
 })
 
 describe('charts', () => {
@@ -147,6 +244,12 @@ describe('plans', () => {
       ['dev', 'prod'].map(name => [`${ROOT}@${name}`, ROOT, ['envs.yaml', 'v.gotmpl'], `${name}.yaml`]),
     ))
 
+  test('a file that declares any environment has a further one with an unknown name', () =>
+    assert.deepEqual(
+      readTexts({ [ROOT]: `environments:\n  {{ .Environment.Name }}: {}\n---\n${WEB}` }).map(({ name }) => name),
+      [ROOT, `${ROOT}@other`],
+    ))
+
   test('an included helmfile is not a root', () => {
     const plans = readTexts({ 'a/helmfile.yaml': '', 'z/helmfile.yaml': 'helmfiles: [../a/helmfile.yaml]' })
     assert.deepEqual(
@@ -183,7 +286,7 @@ describe('helmfiles that cannot be evaluated', () => {
     ['a remote base', `bases: ["git::https://example.com/a"]\n${WEB}`, ':1'],
     ['a recursive base', `bases: [${ROOT}]\n${WEB}`, ''],
     ['a recursive template', `{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}\n${WEB}`, ':1'],
-    ['a huge loop', `{{ range until 9999 }}{{ range until 9999 }}{{ end }}{{ end }}\n${WEB}`, ''],
+    ['a huge loop', `{{ range until 9999 }}{{ range until 9999 }}{{ end }}{{ end }}\n${WEB}`, ':1'],
     ['aliases that double', `a0: &a0 1\n${bomb}\n${WEB}`, ':10'],
   ])('%s', (_, text, line) => {
     const title = `${ROOT}${line}, which cannot be evaluated`
@@ -194,6 +297,11 @@ describe('helmfiles that cannot be evaluated', () => {
     )
     const { name, chart, unknown } = readRelease(text)
     assert.deepEqual([name, chart, unknown[0]?.title], [undefined, { type: 'local', folder: 'shop' }, title])
+  })
+
+  test('templates that give no release are not read', () => {
+    const [plan] = readTexts({ [ROOT]: `{{ if .Namespace }}\n${WEB}{{ end }}` })
+    assert.equal(plan?.unread.length, 1)
   })
 
   test('a remote child leaves the other releases known', () => {

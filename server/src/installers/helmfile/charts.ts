@@ -30,12 +30,6 @@ function findSource(chart: string, version: string, repositories: ReadonlyMap<st
   return parseRemoteChart(url, path.join('/'), version)
 }
 
-/** An OCI address can end with a tag or a digest. */
-function splitTag(chart: string): [address: string, tag: string] {
-  const tag = (chart.startsWith('oci://') && /[:@].*/s.exec(nameOf(chart))?.[0]) || ''
-  return [chart.slice(0, chart.length - tag.length), tag.slice(1)]
-}
-
 /** A local folder need not have a chart, because helmfile also installs plain manifests and kustomizations. */
 export function resolveChart(
   { lookup, folder }: Scope,
@@ -54,7 +48,8 @@ export function resolveChart(
         chart.startsWith(PLACEHOLDER) ? chart.replace(/^\ue000\/(?:\.\.\/)*/, PLACEHOLDER) : path,
       ),
     }
-  const [address, tag] = splitTag(chart)
+  // An OCI address can end with a tag or a digest.
+  const [, address = chart, tag = ''] = /^(oci:\/\/.*\/[^/:@]*)[:@]([^/]*)$/s.exec(chart) ?? []
   const version = applyDefaults(textAt(release, 'version')) || tag
   // A query can have a token, and the name is printed.
   const name = nameOf(address.replace(/\?.*/s, '').replace(/\/$/, ''))

@@ -15,14 +15,11 @@ const NOT_TYPOS = new Set(['isDir', 'isFile', 'env', 'exec', 'readDir'])
 
 export interface CompiledTemplate extends Template {
   definitions: ReadonlyMap<string, Template>
-  /** It calls a function that changes a map in place. */
-  canChangeMaps: boolean
 }
 
 interface Compiler {
   id: string
   sites: number
-  canChangeMaps: boolean
 }
 
 const constant = (value: string): Operand => ({ type: 'constant', value, fields: [] })
@@ -46,7 +43,6 @@ function compileOperand(compiler: Compiler, operand: Operand): Operand {
     return group(call('.', [compileOperand(compiler, { ...operand, fields: [] }), ...operand.fields.map(constant)]))
   if (operand.type === 'pipeline') return { ...operand, pipeline: compilePipeline(compiler, operand.pipeline) }
   if (operand.type !== 'function' || operand.name === 'and' || operand.name === 'or') return operand
-  compiler.canChangeMaps ||= /^(?:set|unset|setValueAtPath|merge|mustMerge)(?:Overwrite)?$/.test(operand.name)
   return { ...operand, name: FUNCTION_PREFIX + operand.name }
 }
 
@@ -83,8 +79,8 @@ function compileStatements(compiler: Compiler, statements: readonly Statement[])
 export function compileTemplate(text: string, source: Source, id: string): CompiledTemplate {
   const parsed = parseTemplate(text, NOT_TYPOS)
   if (parsed.error) throw new RenderError(parsed.error.message, 'failure', source.locate(parsed.error.span))
-  const compiler = { id, sites: 0, canChangeMaps: false }
+  const compiler = { id, sites: 0 }
   const compile = (body: Statement[]): Template => ({ body: compileStatements(compiler, body), source })
   const definitions = new Map([...parsed.definitions].map(([name, body]) => [name, compile(body)]))
-  return { ...compile(parsed.body), definitions, canChangeMaps: compiler.canChangeMaps }
+  return { ...compile(parsed.body), definitions }
 }

@@ -1,15 +1,15 @@
 /** Evaluates a helmfile and its child helmfiles for one environment. */
 
-import { distinctBy } from '../../base/distinct-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { attemptWithBudget, type Budget, RenderError } from '../../helm/model/failure.ts'
+import { attemptWithBudget, type Budget, createRenderBudget, RenderError } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import { createDict, type Item, isDict } from '../../helm/model/value.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
 import { folderOf } from '../lookup.ts'
+import { type Decide, exploreOutcomes } from '../outcomes.ts'
 import type { Unknown } from '../plan.ts'
 import { findNamedCharts } from './charts.ts'
 import { isAbort } from './functions.ts'
@@ -24,7 +24,7 @@ import {
   skipsMissingFiles,
 } from './state.ts'
 import { findValuesFiles } from './values-files.ts'
-import { dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
+import { dictAt, itemsAt, locateItem, textAt } from './yaml-values.ts'
 
 export const DEFAULT_ENVIRONMENT = 'default'
 
@@ -72,15 +72,8 @@ function toFailure(loader: Loader, file: ChartFile, error: RenderError, inputs: 
   return { ...toUnread({ ...loader, folder: folderOf(file.path) }, origin, title, texts), isAborted: isAbort(error) }
 }
 
-/** One of the selectors has to match, and each is a list such as "tier=web,name!=db". An unknown label can match. */
-function isSelected({ labels }: EvaluatedRelease, selectors: readonly string[]): boolean {
-  const matches = (term: string) => {
-    const [key = '', operator, wanted] = term.split(/(!?=)/)
-    const label = labels?.get(key) ?? ''
-    return !labels || hasPlaceholder(term + label) || (label === wanted) === (operator === '=')
-  }
-  return selectors.length === 0 || selectors.some(selector => selector.split(',').every(matches))
-}
+/** These fields of a child decide which of its releases are installed, or what they inherit. */
+const UNREAD_CHILD_FIELDS = ['selectors', 'inherits']
 
 function evaluateChild(loader: Loader, parent: ChartFile, { spec, values }: State, item: Item): Evaluation {
   const child = isDict(item.value) ? item.value : createDict({ path: item.value })
@@ -91,10 +84,14 @@ function evaluateChild(loader: Loader, parent: ChartFile, { spec, values }: Stat
     return toUnread(loader, origin, `the helmfile that ${describePlace(origin)} includes`, [toJson(item.value)])
   }
   const given = readStateValues(loader, itemsAt(child, 'values'), values, skipsMissingFiles(spec))
-  const inherited = { ...NO_VALUES, overrides: given.values, unknown: [...values.unknown, ...given.unknown] }
-  const evaluation = join(files.map(file => (file === parent ? join([]) : evaluateHelmfile(loader, file, inherited))))
-  const selectors = itemsAt(child, 'selectors').map(textOf)
-  return { ...evaluation, releases: evaluation.releases.filter(release => isSelected(release, selectors)) }
+  const ofFields = UNREAD_CHILD_FIELDS.filter(key => itemsAt(child, key).length > 0).map(key => ({
+    title: `the ${key} of a child helmfile`,
+    text: key === 'inherits' ? parent.text() : toJson(child),
+    affectsAllObjects: true,
+  }))
+  const unknown = [...values.unknown, ...given.unknown, ...ofFields]
+  const inherited = { ...NO_VALUES, overrides: given.values, unknown }
+  return join(files.map(file => (file === parent ? join([]) : evaluateHelmfile(loader, file, inherited))))
 }
 
 /** helmfile skips a file that does not declare the environment, unless it declares none and its parent passes values. */
@@ -120,8 +117,8 @@ function evaluateHelmfile(parent: Loader, file: ChartFile, inherited: StateValue
   }
 }
 
-export const evaluateHelmfiles = (loader: Loader, files: readonly ChartFile[]): Evaluation =>
-  join(files.map(file => evaluateHelmfile(loader, file, NO_VALUES)))
+export const evaluateHelmfiles = (loader: Loader, files: readonly ChartFile[], passed: StateValues): Evaluation =>
+  join(files.map(file => evaluateHelmfile(loader, file, passed)))
 
 /** The result for an environment that exceeds a limit. `budget` only pays for finding the charts that its files name. */
 export function toLimitFailure(loader: Loader, file: ChartFile, error: RenderError, budget: Budget): Evaluation {
@@ -130,13 +127,20 @@ export function toLimitFailure(loader: Loader, file: ChartFile, error: RenderErr
   return { releases: [], unread: [{ title: `${file.path}, which cannot be evaluated`, text: file.text() }] }
 }
 
-/** The declared environments. "default" always exists, but is rarely used if there are others. */
-export function listEnvironments(loader: Loader, files: readonly ChartFile[], budget: Budget): string[] {
+/**
+ * The declared environments. "default" always exists, but is rarely used if there are others. A condition on the name can
+ * declare one, so the files are also read with an unknown name. If they declare that name, the result has a placeholder.
+ */
+export function listEnvironments(loader: Loader, files: readonly ChartFile[]): string[] {
+  const budget = createRenderBudget()
   const names = files.flatMap(file => {
-    const lenient = { ...loader, folder: folderOf(file.path), isLenient: true, hasUnknownValues: true }
-    const state = attemptWithBudget(budget, () => loadState(lenient, file, NO_VALUES))
-    return state instanceof RenderError ? [] : [...dictAt(state.spec, 'environments').keys()]
+    const list = (environment: string, decide: Decide) => {
+      const lenient = { ...loader, environment, decide, folder: folderOf(file.path), isLenient: true }
+      const state = attemptWithBudget(budget, () => loadState({ ...lenient, hasUnknownValues: true }, file, NO_VALUES))
+      return state instanceof RenderError ? [] : [...dictAt(state.spec, 'environments').keys()]
+    }
+    return [list(DEFAULT_ENVIRONMENT, () => false), ...exploreOutcomes(decide => list(PLACEHOLDER, decide)).outcomes]
   })
-  const known = distinctBy(names, name => name).filter(name => !hasPlaceholder(name))
-  return known.length > 0 ? known : [DEFAULT_ENVIRONMENT]
+  const distinct = new Set(names.flat().map(name => (hasPlaceholder(name) ? PLACEHOLDER : name)))
+  return distinct.size > 0 ? [...distinct] : [DEFAULT_ENVIRONMENT]
 }

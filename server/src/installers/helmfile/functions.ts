@@ -14,9 +14,9 @@ import { failRendering, RenderError } from '../../helm/model/failure.ts'
 import { toSprigString } from '../../helm/model/format.ts'
 import { toYaml } from '../../helm/model/to-yaml.ts'
 import { createTraced, isTraced, NOWHERE } from '../../helm/model/trace.ts'
-import { helmValueAt, isDict, isTruthy, type Value } from '../../helm/model/value.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { containsUnknown, isWhollyUnknown, markDefault, UNKNOWN_VARIABLE } from './unknown-values.ts'
+import { isDict, isTruthy, type Value } from '../../helm/model/value.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { isWhollyUnknown, markDefault, UNKNOWN_VARIABLE } from './unknown-values.ts'
 import { readDocuments } from './yaml-values.ts'
 
 const toSet = (names: string): ReadonlySet<string> => new Set(names.split(' '))
@@ -32,7 +32,7 @@ const COMPARES_ITEMS = /^(?:must)?(?:has|without|uniq|compact|deepEqual|sortAlph
 
 function guardUnknownArguments(name: string, original: TemplateFunction): TemplateFunction {
   if (KEEPS_PLACEHOLDERS.has(name)) return original
-  const isUnknown = COMPARES_ITEMS.test(name) ? containsUnknown : isUnknownValue
+  const isUnknown = COMPARES_ITEMS.test(name) ? (value: Value) => hasPlaceholder(toSprigString(value)) : isUnknownValue
   return defineFunction('r*', args =>
     args.some(arg => isUnknown(toPlainValue(arg))) ? PLACEHOLDER : invokeFunction(name, original, args),
   )
@@ -57,14 +57,6 @@ function get(path: string, args: readonly Value[]): Value {
   const value = followPath(args.at(-1) ?? null, path)
   if (value !== undefined) return value
   return args.length > 1 ? (args[0] ?? null) : failRendering('a key is missing')
-}
-
-function setValueAtPath(path: string, value: Value, root: Value): Value {
-  const keys = path.split('.')
-  const parent = helmValueAt(root, keys.slice(0, -1))
-  if (!isDict(parent)) failRendering('a value is not a map')
-  parent.set(keys.at(-1) ?? '', { value })
-  return root
 }
 
 function applyDefault(fallback: Value, [value = null]: readonly Value[]): Value {
@@ -111,7 +103,6 @@ export const PURE_FUNCTIONS: Functions = {
   get: defineFunction('sa*', get),
   getOrNil: defineFunction('sa', (path, root) => followPath(root, path) ?? null),
   sprigGet: guardUnknownArguments('get', FUNCTIONS.get('get') ?? unknown),
-  setValueAtPath: defineFunction('saa', setValueAtPath),
   toYaml: defineFunction('a', printYaml),
   fromYaml: defineFunction('r', fromYaml),
   required: defineFunction('sa', (_, value) => (value === null || value === '' ? abort() : value)),

@@ -1,24 +1,47 @@
 /** Reads helmfiles: one plan for each environment. Nothing is executed, and no environment variable is read. */
 
 import { groupBy } from '../../base/group-by.ts'
-import { attemptWithBudget, type Budget, createRenderBudget, RenderError } from '../../helm/model/failure.ts'
+import { attemptWithBudget, createRenderBudget, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
+import { canBecomeText, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { splitByContext } from '../contexts.ts'
-import { type Answers, areAnswersCurrent, folderOf, Lookup } from '../lookup.ts'
+import { type Answers, areAnswersCurrent, folderOf, Lookup, nameOf } from '../lookup.ts'
 import { distinctUnknowns, exploreOutcomes } from '../outcomes.ts'
 import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan } from '../plan.ts'
-import { DEFAULT_ENVIRONMENT, evaluateHelmfiles, listEnvironments, toLimitFailure } from './environment.ts'
+import { listHelmfileCalls } from './command-lines.ts'
+import {
+  DEFAULT_ENVIRONMENT,
+  type Evaluation,
+  evaluateHelmfiles,
+  listEnvironments,
+  toLimitFailure,
+} from './environment.ts'
 import { mergeOutcomes } from './merge-outcomes.ts'
+import { listFlagValues, listPassedValues, type PassedFlags } from './passed-values.ts'
 import type { EvaluatedRelease } from './releases.ts'
-import type { Loader } from './state.ts'
+import { type Loader, NO_VALUES } from './state.ts'
+import { toPlaceholderValues } from './unknown-values.ts'
 
 const HELMFILE = /(?:^|\/)helmfile(?:\.d\/[^/]+)?\.ya?ml(?:\.gotmpl)?$/
 
 /** A helmfile, or the files of a folder helmfile.d. */
 type Root = readonly [ChartFile, ...ChartFile[]]
 
-function findRoots(files: readonly ChartFile[]): Root[] {
-  const helmfiles = files.filter(({ path }) => HELMFILE.test(path))
+/** Whether a command's -f can mean the file, or its folder. The folder in which the command runs is unknown. */
+function namesFile(call: PassedFlags, { path }: ChartFile): boolean {
+  const tails = listFlagValues(call, 'file').map(value => value.replace(/^(?:[.\ue000]*\/)+|\/$/g, ''))
+  const fits = (tail: string) =>
+    [path, folderOf(path)].some(each => canBecomeText(`${PLACEHOLDER}/${tail}`, `/${each}`))
+  return tails.some(tail => /\w/.test(tail.replace(/\.ya?ml.*/, '')) && fits(tail))
+}
+
+function findRoots(files: readonly ChartFile[], calls: readonly PassedFlags[]): Root[] {
+  const isNamed = (file: ChartFile) =>
+    /\.(?:ya?ml|gotmpl)$/.test(file.path) &&
+    /^(?:releases|helmfiles|bases):/m.test(file.text()) &&
+    !/^(?:resources|kind):/m.test(file.text()) &&
+    calls.some(call => namesFile(call, file))
+  const helmfiles = files.filter(file => HELMFILE.test(file.path) || (calls.length > 0 && isNamed(file)))
   const depthOf = ({ path }: ChartFile) => path.split('/').length
   helmfiles.sort((a, b) => depthOf(a) - depthOf(b) || (a.path < b.path ? -1 : 1))
   const groups = groupBy(helmfiles, ({ path }) => (/(?:^|\/)helmfile\.d$/.test(folderOf(path)) ? folderOf(path) : path))
@@ -48,55 +71,89 @@ function finishRelease(
   return { ...evaluated.release, unknown: distinctUnknowns(evaluated.release.unknown), editableFile: editable?.path }
 }
 
-function evaluateEnvironment(root: Root, loader: Loader, budget: Budget, reserve: Budget) {
-  const result = attemptWithBudget(budget, () =>
-    mergeOutcomes(exploreOutcomes(decide => evaluateHelmfiles({ ...loader, decide }, root))),
-  )
-  if (!(result instanceof RenderError)) return { ...result, loader }
-  for (const file of root) loader.inputs.add(file)
-  return { ...toLimitFailure(loader, root[0], result, reserve), loader }
+/** A command is for each environment, unless it names one. */
+const isForEnvironment = (call: PassedFlags, name: string): boolean =>
+  name === PLACEHOLDER || canBecomeText(listFlagValues(call, 'environment').at(-1) ?? PLACEHOLDER, name)
+
+function evaluateWithCalls(root: Root, loader: Loader, calls: readonly PassedFlags[]): Evaluation {
+  const scope = { ...loader, folder: folderOf(root[0].path) }
+  const ofState = calls.flatMap(call => listPassedValues(scope, call, true))
+  const overrides = toPlaceholderValues(ofState.flatMap(({ keys }) => keys ?? []))
+  const passed = { ...NO_VALUES, overrides, unknown: ofState.filter(({ keys }) => !keys) }
+  const explored = exploreOutcomes(decide => evaluateHelmfiles({ ...loader, decide }, root, passed))
+  // The result only has the layers of the first outcome.
+  for (const { release } of explored.outcomes.slice(1).flatMap(({ releases }) => releases))
+    for (const layer of release.values) if ('file' in layer) loader.inputs.add(layer.file)
+  const result = mergeOutcomes(explored)
+  const unknown = [
+    // The placeholders say what these can change. A diff needs their text.
+    ...ofState.flatMap(source => (source.keys ? { ...source, keys: [] } : [])),
+    ...calls.flatMap(call => listPassedValues(scope, call, false)),
+  ]
+  spendSteps(result.releases.length * unknown.length)
+  for (const { release } of result.releases) release.unknown = [...release.unknown, ...unknown]
+  return result
 }
 
-function readRoot(root: Root, lookup: Lookup): InstallPlan[] {
+function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]): InstallPlan[] {
   const [file] = root
   const [budget, reserve] = [createRenderBudget(), createRenderBudget()]
-  const evaluations = listEnvironments(createLoader(lookup, DEFAULT_ENVIRONMENT), root, budget).map(name =>
-    evaluateEnvironment(root, createLoader(lookup, name), budget, reserve),
-  )
+  const evaluations = listEnvironments(createLoader(lookup, DEFAULT_ENVIRONMENT), root).map(name => {
+    const loader = createLoader(lookup, name)
+    const calls = allCalls.filter(call => isForEnvironment(call, name))
+    for (const input of [...root, ...calls.map(call => call.file)]) loader.inputs.add(input)
+    const result = attemptWithBudget(budget, () => evaluateWithCalls(root, loader, calls))
+    const evaluation = result instanceof RenderError ? toLimitFailure(loader, file, result, reserve) : result
+    return { ...evaluation, loader, calls }
+  })
+  // Its conditions can need an environment or a value that was not found.
+  const mayHaveReleases = file.text().includes('{{') && file.text().includes('chart:')
+  const isEmpty = mayHaveReleases && evaluations.every(({ releases }) => releases.length === 0)
+  const ofEmpty = isEmpty ? [{ title: `${file.path}, whose templates give no release`, text: file.text() }] : []
   const uses = evaluations.flatMap(({ releases }) => [
     ...new Set(releases.flatMap(listEditableFiles).map(({ key }) => key)),
   ])
   const usesByKey = groupBy(uses, key => key)
-  return evaluations.map(({ loader: { environment, inputs }, releases, unread }) => ({
-    name: environment === DEFAULT_ENVIRONMENT ? file.path : `${file.path}@${environment}`,
+  return evaluations.map(({ loader: { environment, inputs }, releases, unread, calls }) => ({
+    name: environment === DEFAULT_ENVIRONMENT ? file.path : `${file.path}@${environment.replace(PLACEHOLDER, 'other')}`,
     alternatives: file.path,
     tool: 'helmfile',
     replacesDefaults: true,
     file,
     inputs: [...inputs].flatMap(input => (input === file ? [] : input.path)),
     releases: releases.map(release => finishRelease(release, usesByKey)),
-    unread: distinctUnknowns(unread),
+    unread: unread.length > 0 ? distinctUnknowns(unread) : ofEmpty,
+    calls: calls.map(call => ({
+      title: `the call in ${nameOf(call.file.path)}`,
+      text: listFlagValues(call, 'environment').join(),
+    })),
   }))
 }
 
-const cache = new WeakMap<ChartFile, { root: Root; answers: Answers; plans: InstallPlan[] }>()
+const cache = new WeakMap<ChartFile, { keys: readonly object[]; answers: Answers; plans: InstallPlan[] }>()
 
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
-function readRootOnce(root: Root, files: InstallerFiles): InstallPlan[] {
+function readRootOnce(root: Root, files: InstallerFiles, calls: readonly PassedFlags[]): InstallPlan[] {
   const known = cache.get(root[0])
-  const isSameRoot = known?.root.length === root.length && known.root.every((file, i) => file === root[i])
-  if (isSameRoot && areAnswersCurrent(known.answers, files)) return known.plans
+  const keys = [...root, ...calls]
+  const isSame = known?.keys.length === keys.length && known.keys.every((key, i) => key === keys[i])
+  if (isSame && areAnswersCurrent(known.answers, files)) return known.plans
   const lookup = new Lookup(files)
-  const plans = readRoot(root, lookup).flatMap(splitByContext)
-  cache.set(root[0], { root, answers: lookup.answers, plans })
+  const plans = readRoot(root, lookup, calls).flatMap(splitByContext)
+  cache.set(root[0], { keys, answers: lookup.answers, plans })
   return plans
 }
 
 export const readHelmfiles: InstallerReader = files => {
   const included = new Set<string>()
-  const results = findRoots(files.files).flatMap(root => {
+  const calls = listHelmfileCalls(files)
+  const roots = findRoots(files.files, calls)
+  // A command that names none of them can be for each.
+  const placed = new Set(calls.filter(call => roots.some(([file]) => namesFile(call, file))))
+  const results = roots.flatMap(root => {
     if (root.some(({ path }) => included.has(path))) return []
-    const plans = readRootOnce(root, files)
+    const ofRoot = calls.filter(call => !placed.has(call) || namesFile(call, root[0]))
+    const plans = readRootOnce(root, files, ofRoot)
     for (const { inputs } of plans) for (const path of inputs) included.add(path)
     return plans
   })

@@ -3,22 +3,26 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { failAtLimit, failRendering, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import { NOWHERE } from '../../helm/model/trace.ts'
-import { createDict, createStruct, type Dict, type Item, isDict, isList } from '../../helm/model/value.ts'
+import { createDict, createStruct, type Dict, isDict } from '../../helm/model/value.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
 import { compileTemplate } from './compile.ts'
 import { renderTemplate, type Scope } from './render.ts'
 import { mergeAppending } from './state.ts'
 import { applyDefaults } from './unknown-values.ts'
-import { asDict, dictAt, itemsAt, textAt, textOf } from './yaml-values.ts'
+import { asDict, dictAt, itemsAt, mapTexts, textAt, textOf } from './yaml-values.ts'
 
-export function inheritTemplates(release: Dict, templates: Dict, parents: readonly string[] = []): Dict {
-  const inherited = itemsAt(release, 'inherit').map(({ value }) => {
-    const name = textAt(asDict(value), 'template')
+export function inheritTemplates(release: Dict, spec: Dict, parents: readonly string[] = []): Dict {
+  const templates = dictAt(spec, 'templates')
+  const defaults = parents.length > 0 ? [] : itemsAt(spec, 'defaultInherit').map(textOf)
+  const written = itemsAt(release, 'inherit').map(({ value }) => asDict(value))
+  const added = defaults.filter(name => !written.some(entry => textAt(entry, 'template') === name))
+  const inherited = [...added.map(template => createDict({ template })), ...written].map(entry => {
+    const name = textAt(entry, 'template')
     if (parents.includes(name)) failAtLimit('a release template inherits from itself')
     if (!templates.has(name)) failRendering('a release template is not defined')
-    const excluded = itemsAt(asDict(value), 'except').map(textOf)
-    const template = inheritTemplates(dictAt(templates, name), templates, [...parents, name])
+    const excluded = itemsAt(entry, 'except').map(textOf)
+    const template = inheritTemplates(dictAt(templates, name), spec, [...parents, name])
     return new Map([...template].filter(([key]) => !excluded.includes(key)))
   })
   return [...inherited, release].reduce(mergeAppending)
@@ -48,18 +52,10 @@ const TEMPLATED_FIELDS = [
   'version',
   'labels',
   'installedTemplate',
+  'conditionTemplate',
   'valuesTemplate',
   'setTemplate',
 ]
-
-function mapTexts(item: Item, change: (text: string) => string): Item {
-  spendSteps(1)
-  const { value, place } = item
-  if (isList(value)) return { place, value: value.map(child => mapTexts(child, change)) }
-  if (isDict(value))
-    return { place, value: new Map([...value].map(([key, child]) => [change(key), mapTexts(child, change)])) }
-  return typeof value === 'string' ? { place, value: change(value) } : item
-}
 
 export function renderReleaseFields(scope: Scope, written: Dict, data: Dict, spec: Dict): Dict {
   const release = new Map(written)

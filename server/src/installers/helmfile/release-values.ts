@@ -10,8 +10,9 @@ import { attempt } from '../attempt.ts'
 import { exploreOutcomes, formatKeys, listDifferences, listOpenMaps } from '../outcomes.ts'
 import type { ValuesSource } from '../values-sources.ts'
 import { isAbort } from './functions.ts'
-import { readInput, renderFile, type Scope } from './render.ts'
-import { applyDefaults, containsDefault, dropDefaults, hasSecretReference } from './unknown-values.ts'
+import { listSetKeys } from './passed-values.ts'
+import { renderFile, type Scope } from './render.ts'
+import { applyDefaults, dropDefaults, hasSecretReference, isWhollyUnknown } from './unknown-values.ts'
 import { findValuesFiles, isTemplateFile } from './values-files.ts'
 import { asDict, itemsAt, readChartValuesFile, textAt, textOf, toLayer } from './yaml-values.ts'
 
@@ -55,26 +56,23 @@ function readFile(scope: Scope, file: ChartFile, data: Dict, isSecret: boolean):
 /** helmfile does not escape backslashes, so that a name can have "\.". */
 const escapeArgument = (text: string, readText = dropDefaults): string => readText(text).replace(/[{},]/g, '\\$&')
 
-function readSetFile(scope: Scope, path: string): string {
-  const file = scope.lookup.fileAt(scope.lookup.join(scope.folder, path))
-  return file && file.unreadReason === undefined ? readInput(scope, file).replace(/[{},\\]/g, '\\$&') : PLACEHOLDER
-}
-
 function readSet(scope: Scope, item: Item, isString: boolean): ValuesSource {
   const entry = asDict(item.value)
-  const [name, value, file] = [textAt(entry, 'name'), textAt(entry, 'value'), textAt(entry, 'file')]
+  const [name, value, path] = [textAt(entry, 'name'), textAt(entry, 'value'), textAt(entry, 'file')]
   if (name === '' || hasPlaceholder(name)) return { unknown: { title: 'an unknown item of "set"', text: name + value } }
-  const assign = (text: string, isText = isString) => ({
-    layer: { set: `${escapeArgument(name)}=${text}`, isString: isText },
-  })
-  if (value !== '') {
-    const withDefaults = containsDefault(value) ? assign(escapeArgument(value, applyDefaults)).layer : undefined
-    return { layer: { ...assign(escapeArgument(value)).layer, withDefaults } }
+  const assign = (text: string) => ({ set: `${escapeArgument(name)}=${text}`, isString })
+  const [plain, withDefaults] = [escapeArgument(value), escapeArgument(value, applyDefaults)]
+  if (value !== '')
+    return { layer: { ...assign(plain), withDefaults: withDefaults === plain ? undefined : assign(withDefaults) } }
+  if (path !== '') {
+    // It wins over each value for its key, even a later one.
+    const file = scope.lookup.fileAt(scope.lookup.join(scope.folder, path))
+    if (file) scope.inputs.add(file)
+    return { unknown: { title: 'a file of "set"', text: file?.text() ?? path, keys: listSetKeys(`${name}=`) } }
   }
-  if (file !== '') return assign(readSetFile(scope, file), true)
-  if (hasPlaceholder(textAt(entry, 'values')) && !Array.isArray(entry.get('values')?.value)) return assign(PLACEHOLDER)
+  if (isWhollyUnknown(entry.get('values')?.value)) return { layer: assign(PLACEHOLDER) }
   const list = itemsAt(entry, 'values').map(element => escapeArgument(textOf(element)))
-  return list.length > 0 ? assign(`{${list.join(',')}}`) : {}
+  return list.length > 0 ? { layer: assign(`{${list.join(',')}}`) } : {}
 }
 
 export function readHelmfileValues(scope: Scope, release: Dict, data: Dict, skipsMissing: boolean): ValuesSource[] {

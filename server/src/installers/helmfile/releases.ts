@@ -8,6 +8,7 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { InstalledRelease, Unknown } from '../plan.ts'
 import type { ValuesSource } from '../values-sources.ts'
 import { readRepositories, resolveChart } from './charts.ts'
+import { listPassedValues, readHelmfileFlags } from './passed-values.ts'
 import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'
 import { readHelmfileValues } from './release-values.ts'
 import type { Scope } from './render.ts'
@@ -18,8 +19,6 @@ import { dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
 export interface EvaluatedRelease {
   release: InstalledRelease
   sources: readonly ValuesSource[]
-  /** What a selector can match. */
-  labels?: ReadonlyMap<string, string>
 }
 
 /** The fields that can change or add any object. */
@@ -30,6 +29,7 @@ const PATCH_FIELDS = [
   'postRenderer',
   'forceNamespace',
   'dependencies',
+  'valuesPathPrefix',
 ]
 
 /** As an input, it makes a diff list a change to a file that is not loaded, such as a post-renderer in Ruby. */
@@ -58,7 +58,7 @@ function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults:
 
 /** The value that "condition" names. Its last key may be missing, which disables the release. */
 function readCondition(condition: string, data: Dict): Value | undefined {
-  if (condition === '') return true
+  if (/^(?:|true|false)$/i.test(condition)) return !/false/i.test(condition)
   const keys = condition.split('.')
   const parent = helmValueAt(data, ['Values', ...keys.slice(0, -1)])
   return isDict(parent) && !hasPlaceholder(condition) ? (helmValueAt(parent, keys.slice(-1)) ?? false) : undefined
@@ -67,7 +67,7 @@ function readCondition(condition: string, data: Dict): Value | undefined {
 /** Undefined if the files do not decide it. */
 function isInstalled(release: Dict, data: Dict): boolean | undefined {
   const installed = (textAt(release, 'installedTemplate') || textAt(release, 'installed') || 'true').trim()
-  const enabled = readCondition(textAt(release, 'condition'), data)
+  const enabled = readCondition((textAt(release, 'conditionTemplate') || textAt(release, 'condition')).trim(), data)
   if (enabled === false || /^(?:false|no|off|n)$/i.test(installed)) return false
   return (enabled === true && /^(?:true|yes|on|y)$/i.test(installed)) || undefined
 }
@@ -92,14 +92,18 @@ interface ReleaseList extends State {
 function readRelease({ scope, file, data, spec, values, repositories }: ReleaseList, item: Item): EvaluatedRelease[] {
   spendSteps(50)
   if (!isDict(item.value) || [...item.value.keys()].some(hasPlaceholder)) failRendering('a release is unknown')
-  const fields = renderReleaseFields(scope, inheritTemplates(item.value, dictAt(spec, 'templates')), data, spec)
+  const fields = renderReleaseFields(scope, inheritTemplates(item.value, spec), data, spec)
   const defaults = dictAt(spec, 'helmDefaults')
   const chart = resolveChart(scope, fields, repositories)
   const patches = listPatches(scope, fields, defaults)
   if (chart.type === 'local' && !scope.lookup.isChart(chart.folder) && patches.length === 0) return []
   const sources = readHelmfileValues(scope, fields, addReleaseData(data, fields, spec), skipsMissingFiles(fields, spec))
+  const args = ['args', 'syncArgs'].flatMap(key => itemsAt(defaults, key).map(textOf)).join(' ')
+  const ofArgs = listPassedValues(scope, { file, flags: readHelmfileFlags(args, true), text: args }, false)
   const installed = isInstalled(fields, data)
-  const switchText = ['installed', 'installedTemplate', 'condition'].map(key => textAt(fields, key)).join()
+  const switchText = ['installed', 'installedTemplate', 'condition', 'conditionTemplate']
+    .map(key => textAt(fields, key))
+    .join()
   const release: InstalledRelease = {
     origin: locateItem(item.value.get('name')) ?? locateItem(item) ?? { file, start: 0, end: 0 },
     chart,
@@ -111,6 +115,11 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
       ...values.unknown,
       ...sources.flatMap(({ unknown }) => unknown ?? []),
       ...patches,
+      ...ofArgs.map(source => ({
+        ...source,
+        title: 'the args of helmDefaults',
+        text: ofArgs.map(({ text }) => text).join(),
+      })),
       ...(installed === undefined
         ? [{ title: 'the unknown condition that installs the release', text: switchText, affectsAllObjects: true }]
         : []),
@@ -119,12 +128,7 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
     isDisabled: installed === false && values.unknown.length === 0,
     skipCrds: (textAt(fields, 'skipCRDs') || textAt(defaults, 'skipCRDs')) === 'true',
   }
-  const labels = new Map(
-    [...dictAt(spec, 'commonLabels'), ...dictAt(fields, 'labels')].map(([key, label]) => [key, textOf(label)]),
-  )
-  for (const key of ['name', 'namespace', 'chart'])
-    labels.set(key, applyDefaults(textAt(fields, key)).replace(/^.*\//s, ''))
-  return [{ release, sources, labels }]
+  return [{ release, sources }]
 }
 
 export function readReleases(scope: Scope, file: ChartFile, state: State): EvaluatedRelease[] {

@@ -2,7 +2,7 @@
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { defineFunction, type Functions, type Result, toPlainValue } from '../../helm/functions/signature.ts'
-import { copyDict } from '../../helm/model/copy.ts'
+import { copyDictLazily } from '../../helm/model/copy.ts'
 import { failAtLimit, failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toSprigString } from '../../helm/model/format.ts'
 import { createTraced, isTraced, NOWHERE, sourceOfChartFile, type Traced } from '../../helm/model/trace.ts'
@@ -94,30 +94,10 @@ function createFunctions(run: Run): Functions {
     readDir: withPath((path, written) =>
       createStringList(lookup.expand(lookup.join(path, '*')).map(file => lookup.join(written, nameOf(file.path)))),
     ),
-    readDirEntries: withPath(path =>
-      lookup
-        .listChildren(path)
-        .map(child => ({ value: createDict({ Name: nameOf(child), IsDir: lookup.isFolder(child) }) })),
-    ),
     tpl: defineFunction('rr', (text, dot) => tpl(run, text, dot)),
     include: defineFunction('sr', (name, dot) =>
       execute(run, findDefinition(run, name) ?? failRendering('a template is not defined'), dot),
     ),
-  }
-}
-
-/** Finds functions on demand, because a complete table for each template would cost more than most templates do. */
-class FunctionTable extends Map<string, Functions[string]> {
-  private readonly ofRun: Functions
-
-  constructor(run: Run) {
-    super()
-    this.ofRun = createFunctions(run)
-  }
-
-  override get(prefixedName: string) {
-    const name = prefixedName.slice(FUNCTION_PREFIX.length)
-    return [this.ofRun, PURE_FUNCTIONS].find(functions => Object.hasOwn(functions, name))?.[name]
   }
 }
 
@@ -127,13 +107,16 @@ function execute(caller: Run, template: Template, dot: Result): Traced {
     failAtLimit(`templates are nested more than ${INPUT_LIMITS.helmfile.depth} times`)
   spendSteps(20)
   const find = (name: string) => findDefinition(run, name)
-  return executeTemplate(template, dot, { find, functions: new FunctionTable(run), depth: 0 })
+  const tables = [createFunctions(run), PURE_FUNCTIONS]
+  // A complete table for each template would cost more than most templates do.
+  const findFunction = (name: string) => tables.find(table => Object.hasOwn(table, name))?.[name]
+  const functions = { get: (prefixed: string) => findFunction(prefixed.slice(FUNCTION_PREFIX.length)) }
+  return executeTemplate(template, dot, { find, functions, depth: 0 })
 }
 
-export function renderTemplate(scope: Scope, template: CompiledTemplate, data: Dict): Traced {
-  const run = { ...scope, definitions: template.definitions, depth: 0 }
-  return execute(run, template, template.canChangeMaps ? copyDict(data) : data)
-}
+/** The template gets a copy of the data, because it can change maps, and parsed files are shared. */
+export const renderTemplate = (scope: Scope, template: CompiledTemplate, data: Dict): Traced =>
+  execute({ ...scope, definitions: template.definitions, depth: 0 }, template, copyDictLazily(data))
 
 /** In a values template, relative paths start at its own folder. */
 export function renderFile(scope: Scope, file: ChartFile, data: Dict): Traced {

@@ -1,8 +1,6 @@
 /** Evaluates the parts, bases and state values of one helmfile for one environment (pkg/app/desired_state_file_loader.go). */
 
-import { copyDict } from '../../helm/model/copy.ts'
 import { failAtLimit, failRendering, RenderError, spendSteps } from '../../helm/model/failure.ts'
-import { mergeValueLayers } from '../../helm/model/read-values.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { createStruct, type Dict, type Item, isDict, isList, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -20,7 +18,7 @@ export interface StateValues {
   /** From the top-level "values". */
   defaults: Dict
   ofEnvironment: Dict
-  /** From the item of "helmfiles" that includes this file. */
+  /** From the command line, or from the item of "helmfiles" that includes this file. */
   overrides: Dict
   /** The sources that could not be read. */
   unknown: readonly Unknown[]
@@ -42,14 +40,14 @@ export interface State {
 export interface Loader extends Scope {
   /** The helmfiles and bases that include the current one. */
   parents: readonly ChartFile[]
-  /** Set while only the names of the environments are needed. A part that fails is then skipped. */
+  /** Set while only the environments and state values are needed. A part that fails is then skipped. */
   isLenient?: boolean
 }
 
-/** The dot of a template. It has a copy of the values, because a template can change maps, and parsed files are shared. */
+/** The dot of a template. */
 export function createData({ environment }: Scope, { defaults, ofEnvironment, overrides }: StateValues): Dict {
-  const environmentValues = copyDict(mergeValueLayers(ofEnvironment, overrides))
-  const Values = mergeValueLayers(copyDict(defaults), environmentValues)
+  const environmentValues = merge(ofEnvironment, overrides)
+  const Values = merge(defaults, environmentValues)
   const Environment = createStruct('Environment', { Name: environment, KubeContext: '', Values: environmentValues })
   return createStruct('Data', { Environment, Values, StateValues: Values, Namespace: '' })
 }
@@ -59,20 +57,23 @@ export const withValues = <S extends Scope>(scope: S, { unknown }: StateValues):
   hasUnknownValues: scope.hasUnknownValues || unknown.length > 0,
 })
 
-/** Merges maps and appends lists, as helmfile does for bases and for "inherit". */
-export function mergeAppending(lower: Dict, upper: Dict): Dict {
+/** In helmfile's merges, null does not replace a value. For bases and "inherit", nor does "", and lists are appended. */
+function merge(lower: Dict, upper: Dict, appends = false): Dict {
   spendSteps(lower.size + upper.size)
   const merged = new Map(lower)
   for (const [key, item] of upper) {
     const old = lower.get(key)?.value
     let value: Value = item.value
-    if (isDict(old) && isDict(value)) value = mergeAppending(old, value)
-    else if (isList(old) && isList(value)) value = [...old, ...value]
+    if (isDict(old) && isDict(value)) value = merge(old, value, appends)
+    else if (appends && isList(old) && isList(value)) value = [...old, ...value]
     if (isList(value)) spendSteps(value.length / 4)
-    if (old === undefined || (value !== null && value !== '')) merged.set(key, { place: item.place, value })
+    if (old === undefined || (value !== null && (value !== '' || !appends)))
+      merged.set(key, { place: item.place, value })
   }
   return merged
 }
+
+export const mergeAppending = (lower: Dict, upper: Dict): Dict => merge(lower, upper, true)
 
 function readValuesFile(scope: Scope, file: ChartFile, getData: () => Dict): Dict {
   if (/\.hcl$/.test(file.path)) failRendering('HCL is not supported')
@@ -107,10 +108,14 @@ function addValues(loader: Loader, spec: Dict, known: StateValues): StateValues 
   const environment = dictAt(dictAt(spec, 'environments'), loader.environment)
   const items = [...itemsAt(environment, 'values'), ...itemsAt(environment, 'secrets')]
   const defaults = readStateValues(loader, itemsAt(spec, 'values'), known, skipsMissingFiles(spec))
+  const isFallback = textAt(environment, 'mergeStrategy') === 'fallback'
+  if (isFallback) items.reverse()
   const declared = readStateValues(loader, items, known, skipsMissingFiles(environment, spec))
+  // The first file wins then, but its templates and nulls have further rules.
+  if (isFallback) declared.unknown.push({ title: "the environment's mergeStrategy", text: '' })
   return {
     defaults: mergeWithinBudget(known.defaults, defaults.values),
-    ofEnvironment: mergeWithinBudget(known.ofEnvironment, declared.values),
+    ofEnvironment: merge(known.ofEnvironment, declared.values),
     overrides: known.overrides,
     unknown: [...known.unknown, ...defaults.unknown, ...declared.unknown],
   }
@@ -127,16 +132,19 @@ function addBases(loader: Loader, spec: Dict, values: StateValues): Dict {
   return [...bases, spec].reduce(mergeAppending)
 }
 
-function renderPart(loader: Loader, template: ReturnType<Part['template']>, values: StateValues): Dict {
+function renderPart(loader: Loader, part: Part, values: StateValues): Dict {
+  const template = part.template()
   if (template instanceof RenderError) throw template
   const rendered = renderTemplate(withValues(loader, values), template, createData(loader, values))
   return readMap(rendered.text, rendered)
 }
 
-function readHeader(loader: Loader, part: Part, values: StateValues): Dict {
-  const template = part.header()
-  const header = template && attempt(() => addBases(loader, renderPart(loader, template, values), values))
-  return isDict(header) ? header : new Map()
+/** A draft that tolerates missing keys finds the values of the part. The unknown conditions can then still change them. */
+function renderWithOwnValues(loader: Loader, part: Part, values: StateValues): Dict {
+  const drafter = { ...loader, isLenient: true, hasUnknownValues: true, decide: () => false }
+  const draft = attempt(() => renderPart(drafter, part, values))
+  const render = (spec: Dict) => renderPart(loader, part, addValues(loader, addBases(drafter, spec, values), values))
+  return render(render(isDict(draft) ? draft : new Map()))
 }
 
 /**
@@ -145,9 +153,8 @@ function readHeader(loader: Loader, part: Part, values: StateValues): Dict {
  */
 function readPart(loader: Loader, file: ChartFile, part: Part, values: StateValues): Dict {
   const asPlain = () => part.plain()
-  const asVersion1 = () => attempt(() => renderPart(loader, part.template(), values))
-  const asVersion0 = () =>
-    attempt(() => renderPart(loader, part.template(), addValues(loader, readHeader(loader, part, values), values)))
+  const asVersion1 = () => attempt(() => renderPart(loader, part, values))
+  const asVersion0 = () => attempt(() => renderWithOwnValues(loader, part, values))
   const isVersion1 = !/^environments:/m.test(part.text) || !/^releases:/m.test(part.text)
   const ofTemplate = isVersion1 ? [asVersion1, asVersion0] : [asVersion0]
   const ofText = isTemplateFile(file) ? ofTemplate : [asVersion0, asPlain]
@@ -157,7 +164,7 @@ function readPart(loader: Loader, file: ChartFile, part: Part, values: StateValu
     if (!(result instanceof RenderError)) return result
     errors.push(result)
   }
-  if (loader.isLenient) return readHeader(loader, part, values)
+  if (loader.isLenient) return new Map()
   throw errors[0]
 }
 
@@ -171,6 +178,7 @@ export function loadState(parent: Loader, file: ChartFile, inherited: StateValue
   let state: State = { spec: new Map(), values: inherited }
   for (const part of splitParts(file)) {
     spendSteps(50 + loader.parents.length + part.text.length / 64)
+    if (loader.isLenient && !/^(?:environments|values|bases):/m.test(part.text)) continue
     const spec = addBases(loader, readPart(loader, file, part, state.values), state.values)
     if ([...spec.keys()].some(hasPlaceholder) && !loader.isLenient) failRendering('a key is unknown')
     for (const key of REPLACED_LISTS) if (itemsAt(spec, key).length > 0) state.spec.delete(key)

@@ -1,8 +1,9 @@
 /** Unknown values in a helmfile. They are placeholders, and those of `env` also remember their default. */
 
-import { spendSteps } from '../../helm/model/failure.ts'
-import { isDict, isList, type Value } from '../../helm/model/value.ts'
+import { applySetArgument } from '../../helm/model/read-values.ts'
+import type { Dict, Value } from '../../helm/model/value.ts'
 import { collapsePlaceholders, hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { attempt } from '../attempt.ts'
 
 /** A default has to survive printing and parsing, so its ASCII characters follow the placeholder as private ones. */
 const MARK_OFFSET = 0xe100
@@ -29,6 +30,14 @@ export const applyDefaults = (text: string): string =>
     text.replace(/\ue000\ue100([\ue120-\ue17e]+)/g, (_, marks: string) => shiftCharacters(marks, -MARK_OFFSET)),
   )
 
+/** Values with a placeholder at each of these keys, such as "image.tag". A key wins over the keys below it. */
+export function toPlaceholderValues(keys: readonly string[]): Dict {
+  const values: Dict = new Map()
+  for (const key of keys.toSorted((a, b) => b.length - a.length))
+    attempt(() => applySetArgument(values, `${key.replace(/[,=[\\]/g, '\\$&')}=${PLACEHOLDER}`, true))
+  return values
+}
+
 /** helmfile resolves references such as ref+vault://a/b with the library vals. */
 export const hasSecretReference = (text: string): boolean => /ref\+[a-z\d]{1,30}:\/\//.test(text)
 
@@ -37,14 +46,3 @@ export const maskSecretReference = (text: string): string => (hasSecretReference
 /** Whether nothing is known about a value, not even its type, or that it is not empty. */
 export const isWhollyUnknown = (value: Value | undefined): boolean =>
   typeof value === 'string' && dropDefaults(value) === PLACEHOLDER
-
-function containsText(value: Value, test: (text: string) => boolean): boolean {
-  spendSteps(1)
-  if (isDict(value) || isList(value)) return [...value.values()].some(item => containsText(item.value, test))
-  return typeof value === 'string' && test(value)
-}
-
-export const containsUnknown = (value: Value): boolean => containsText(value, hasPlaceholder)
-
-export const containsDefault = (value: Value): boolean =>
-  containsText(value, text => applyDefaults(text) !== dropDefaults(text))

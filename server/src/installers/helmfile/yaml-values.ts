@@ -8,18 +8,18 @@ import {
   RenderError,
   spendSteps,
 } from '../../helm/model/failure.ts'
-import { formatGoValue } from '../../helm/model/format.ts'
+import { formatGoValue, toJson } from '../../helm/model/format.ts'
 import { mergeValueLayers, readHelmValues } from '../../helm/model/read-values.ts'
 import { type Source, sourceOfChartFile } from '../../helm/model/trace.ts'
 import type { ChartFile, Origin, ValuesLayer } from '../../helm/model/types.ts'
-import { type Dict, type Item, integerOfValue, isDict, isList, type Value } from '../../helm/model/value.ts'
+import { type Dict, type Item, isDict, isList, type Value } from '../../helm/model/value.ts'
 import { deref } from '../../yaml/fields.ts'
 import { cutDocuments } from '../../yaml/parse/cut.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode, Span } from '../../yaml/tree.ts'
-import { applyDefaults, containsDefault, dropDefaults, maskSecretReference } from './unknown-values.ts'
+import { applyDefaults, dropDefaults, maskSecretReference } from './unknown-values.ts'
 
 /** `text` is a scalar as it is written. A field of type string gets "1.10", not 1.1. */
 type WrittenItem = Item & { text?: string }
@@ -118,31 +118,13 @@ export function locateItem(item: Item | undefined): Origin | undefined {
   return origin instanceof RenderError ? undefined : origin
 }
 
-const NO_SPAN = { start: 0, end: 0 }
-
-function toNode(value: Value, readText = dropDefaults): Node {
+export function mapTexts(item: Item, change: (text: string) => string): Item {
   spendSteps(1)
-  const collection = { ...NO_SPAN, flow: false, open: false }
-  if (isList(value))
-    return {
-      ...collection,
-      type: 'sequence',
-      items: value.map(item => ({ ...NO_SPAN, value: toNode(item.value, readText) })),
-    }
-  if (isDict(value)) {
-    const entries = [...value].map(([key, item]) => ({
-      ...NO_SPAN,
-      key: toNode(key),
-      value: toNode(item.value, readText),
-    }))
-    return { ...collection, type: 'mapping', entries }
-  }
-  if (typeof value === 'string') {
-    const text = readText(maskSecretReference(value))
-    return { ...NO_SPAN, type: 'scalar', style: 'double', text, value: text }
-  }
-  const plain = value === null || typeof value === 'boolean' ? value : Number(integerOfValue(value) ?? value)
-  return { ...NO_SPAN, type: 'scalar', style: 'plain', text: String(plain), value: plain }
+  const { value, place } = item
+  if (isList(value)) return { place, value: value.map(child => mapTexts(child, change)) }
+  if (isDict(value))
+    return { place, value: new Map([...value].map(([key, child]) => [change(key), mapTexts(child, change)])) }
+  return typeof value === 'string' ? { place, value: change(value) } : item
 }
 
 function findOrigin({ value }: Item, [step, ...rest]: Path): Origin | undefined {
@@ -153,6 +135,9 @@ function findOrigin({ value }: Item, [step, ...rest]: Path): Origin | undefined 
 
 export const toLayer = memoizeByObject((values: Dict): ValuesLayer => {
   const originOf = (at: Path) => findOrigin({ value: values }, at)
-  const withDefaults = containsDefault(values) ? { root: toNode(values, applyDefaults), originOf } : undefined
-  return { root: toNode(values), originOf, withDefaults }
+  const print = (readText: typeof dropDefaults) =>
+    toJson(mapTexts({ value: values }, text => readText(maskSecretReference(text))).value)
+  const parse = (json: string) => ({ root: parseDocument(json).root ?? failRendering('invalid values'), originOf })
+  const [plain, withDefaults] = [print(dropDefaults), print(applyDefaults)]
+  return { ...parse(plain), withDefaults: withDefaults === plain ? undefined : parse(withDefaults) }
 })

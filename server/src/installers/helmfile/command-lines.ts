@@ -1,0 +1,55 @@
+/** Finds the helmfile commands of scripts and jobs by their text. */
+
+import { isScriptFileName, toTypedPath } from '../../base/file-names.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { InstallerFiles } from '../plan.ts'
+import { blankCommentLines, describeWithDefinitions, splitLogicalLines } from '../unevaluated-text.ts'
+import { type PassedFlags, readHelmfileFlags } from './passed-values.ts'
+
+const EXPRESSION = /\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}|\$\([^()]*\)|\$[\w@*]+/g
+const COMMAND = /(?:\$[({]?)?\bhelmfile(?:[)}"',]*\s|-args:)(?:"[^"]*"|'[^']*'|\{\{[^{}]*\}\}|[^;&|])*/gi
+const MESSAGE = /\b(?:echo|printf?|(?:log|info|warn|err|die)\w*)[ (][^;&|]*$|\s#|^\W*(?:name|desc\w*|summary|body):/i
+const HELP_TEXT = /\bcat <<-? ?["']?(\w+)["']?(?: 1?>&2)?\r?\n[\s\S]*?(?:\n[ \t]*\1\b|$)/g
+const END_OF_JSON_FIELD = /",\s*(?="[^"\n]*":)/g
+const CREATES_CLUSTER = /\b(?:kind create cluster|k3d cluster create|minikube start)\b/
+const VERB =
+  /\s["']?(apply|sync|template|lint|diff|list|status|destroy|build|deps|repos|test|write-values)(?![\w/.=-])/g
+
+function findCommands(job: string): string[] {
+  const installing = /\bkubectl\b.{0,200} apply\b/.test(job) ? ['apply', 'sync', 'template'] : ['apply', 'sync']
+  return splitLogicalLines(job)
+    .flatMap(line => [...line.matchAll(COMMAND)])
+    .filter(({ input, index }) => !MESSAGE.test(input.slice(Math.max(index - 200, 0), index)))
+    .flatMap(([command]) => {
+      const verbs = Array.from(command.matchAll(VERB), ([, verb = '']) => verb)
+      // A variable can have the subcommand.
+      return (verbs.length > 0 ? verbs.some(verb => installing.includes(verb)) : command.includes('$')) ? command : []
+    })
+}
+
+/** The commands that install releases, in each job or rule of make that does not create its own cluster. */
+export const readHelmfileCalls = memoizeByObject((file: ChartFile): (PassedFlags & { job: string })[] => {
+  const isCode = isScriptFileName(toTypedPath(file)) || /\.ya?ml$|package\.json$/.test(file.path)
+  if (!isCode || file.unreadReason || !/helmfile/i.test(file.text()) || /^releases:/m.test(file.text())) return []
+  const commands = blankCommentLines(file.text())
+    .replace(HELP_TEXT, '')
+    .replace(END_OF_JSON_FIELD, '\n')
+    .split(file.path.includes('.github/') ? /^(?= {2}[\w-]+:)/m : /^(?=[\w%/.-]+:(?!=))/m)
+    .filter(job => !CREATES_CLUSTER.test(job))
+    .flatMap(job => findCommands(job).map(line => ({ line, job: /^ *([\w-]+):/.exec(job)?.[1] ?? '' })))
+  const text = describeWithDefinitions(
+    commands.map(({ line }) => line),
+    file.text(),
+  )
+  // A variable of a command can have further flags.
+  const definitions = splitLogicalLines(text).filter(line => /^(?:export |local )?\w+ *[+?]?[:=]/.test(line))
+  return [...commands, ...definitions.map(line => ({ line, job: '' }))].flatMap(({ line, job }) => {
+    const flags = readHelmfileFlags(line.replace(EXPRESSION, PLACEHOLDER))
+    return flags.length > 0 ? { file, job, flags, text } : []
+  })
+})
+
+export const listHelmfileCalls = ({ files, isForTest }: InstallerFiles): PassedFlags[] =>
+  files.flatMap(readHelmfileCalls).filter(({ file, job }) => !isForTest?.(`${file.path}@${job}`))
