@@ -27,9 +27,9 @@ export const KINDS_OF_RESOURCES = new Map(
 
 export const isReadResourceType = (type: string): boolean =>
   KINDS_OF_RESOURCES.has(type.replace(/_v1$/, '')) ||
-  ['helm_release', 'kubernetes_manifest', 'kubectl_manifest', 'kubernetes_labels'].includes(type)
+  ['helm_release', 'helm_template', 'kubernetes_manifest', 'kubectl_manifest', 'kubernetes_labels'].includes(type)
 
-const IN_HCL = /\bresource\s+"?((?:helm|kube)\w+)/g
+const IN_HCL = /\b(?:resource\s+"?|data\s+"?(?=helm_template))((?:helm|kube)\w+)/g
 const IN_JSON = /"((?:helm|kube)\w+)"\s*:/g
 
 const REMOTE_SOURCE = /\bsource\s*=\s*"[^."]/

@@ -1,13 +1,15 @@
 /** Reads the words of a command that runs terraform plan or terraform apply. */
 
+import { distinctBy } from '../../base/distinct-by.ts'
 import { fileNameOfPath } from '../../base/file-names.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { nameVariable, type Symbols, splitWords } from '../commands/symbols.ts'
 
 export interface ApplyArguments {
   /** The argument of -chdir, or ".". */
   folder: string
-  /** The arguments of -var-file that are always passed. */
-  variablesPaths: readonly string[]
+  /** The arguments of -var-file in their order, once for each branch that adds other ones. */
+  pathLists: readonly (readonly string[])[]
   /** Terragrunt runs a module from another folder. */
   isTerragrunt: boolean
 }
@@ -16,16 +18,16 @@ const PROGRAM = /^(?:terraform|tofu|terragrunt)(?:\.exe|:.*)?$|^\$(?:terraform|t
 const BEFORE_VERB = /^(?:-|run(?:-all)?$)/
 const FLAG_WITH_VALUE = /^--?(?:var(?:-file)?|target|exclude|replace|state(?:-out)?|backup|lock-timeout|parallelism)$/
 
-/** A variable for flags counts if each of its values has the flag. */
-function listVariablesPaths(words: readonly string[], symbols: Symbols): string[] {
-  return words.flatMap((word, at) => {
+function listPathLists(words: readonly string[], symbols: Symbols): string[][] {
+  let lists: string[][] = [[]]
+  for (const [at, word] of words.entries()) {
     const [flag, path = words[at + 1] ?? ''] = /^--?var-file(?:=(.*))?$/s.exec(word) ?? []
-    if (flag) return path
-    const branches = (symbols.sole(word)?.branches ?? []).map(branch =>
-      symbols.budget.nest(() => listVariablesPaths(splitWords(branch), symbols)),
-    )
-    return branches.every(({ length }) => length > 0) ? branches.flat() : []
-  })
+    const readBranch = (branch: string) => symbols.budget.nest(() => listPathLists(splitWords(branch), symbols))
+    const options = flag ? [[path]] : distinctBy(symbols.sole(word)?.branches?.flatMap(readBranch) ?? [[]], String)
+    lists = lists.flatMap(list => options.map(option => [...list, ...option]))
+    if (lists.length > INPUT_LIMITS.installers.variants) throw new RangeError('too many branches')
+  }
+  return lists
 }
 
 /** The only operand of apply is a saved plan. A variable can also have flags, so its name decides. */
@@ -50,7 +52,7 @@ export function readApplyArguments(command: readonly string[], symbols: Symbols)
   if (words[verb] === 'apply' && hasSavedPlan(after, symbols)) return undefined
   return {
     folder: before.find(word => word.startsWith('-chdir='))?.slice('-chdir='.length) ?? '.',
-    variablesPaths: listVariablesPaths(after, symbols).map(path => symbols.withDefaults(path)),
+    pathLists: listPathLists(after, symbols),
     isTerragrunt: /terragrunt/i.test(names[program] ?? ''),
   }
 }

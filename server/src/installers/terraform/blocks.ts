@@ -54,7 +54,13 @@ export function createInstance(block: Body, scope: FileScope, key: HclValue, val
 
 export function listInstances(block: Body, scope: FileScope): Instance[] | UnknownValue {
   const repetition = repetitionOf(block)
-  if (!repetition) return [{ key: undefined, scope }]
+  if (!repetition) {
+    // OpenTofu's alternative to count = CONDITION ? 1 : 0.
+    const lifecycle = block.blocks.find(({ type }) => type === 'lifecycle')
+    const enabled = lifecycle ? readAttribute(lifecycle, 'enabled', scope) : null
+    if (isUnknown(enabled)) return enabled
+    return enabled === null || enabled === true || enabled === 'true' ? [{ key: undefined, scope }] : []
+  }
   const value = readAttribute(block, repetition, scope)
   if (isUnknown(value)) return value
   const entries = attempt(() => {
@@ -103,6 +109,13 @@ export function readAttributes(block: Body, scope: FileScope): HclMap {
   const entries = [...block.attributes.keys()].map(name => [name, readAttribute(block, name, scope)] as const)
   return new Map(entries.filter(([, value]) => value !== null))
 }
+
+export const evaluateBlock = (block: Block, scope: FileScope): HclValue => [
+  readAttributes(block, scope),
+  ...[...new Set(block.blocks.map(typeOfBlock))].flatMap(type =>
+    listNestedBlocks(block, type, scope).map(nested => evaluateBlock(nested.block, nested.scope)),
+  ),
+]
 
 /** Formats the key of an instance, as in an address. */
 export const formatInstanceKey = (key: HclValue | undefined): string =>

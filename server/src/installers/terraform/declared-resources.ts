@@ -4,32 +4,17 @@ import { folderOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { DeclaredResource } from '../plan.ts'
-import { type FileScope, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
-import type { Block, Conditional, Expression } from './hcl/syntax.ts'
+import { evaluateBlock, type FileScope, listNestedBlocks, readAttribute, typeOfBlock } from './blocks.ts'
+import { type Block, type Conditional, type Expression, serializeSyntax } from './hcl/syntax.ts'
 import { fingerprintOf, type HclValue } from './hcl/values.ts'
 import { readTerraformManifest } from './manifests.ts'
-import type { ResourceInstance } from './resources.ts'
+import { isRelease, type ResourceInstance } from './resources.ts'
 
-const sortByName = <T>(entries: Iterable<readonly [string, T]>) => [...entries].sort(([a], [b]) => (a < b ? -1 : 1))
-
-const serialize = (syntax: unknown): string =>
-  JSON.stringify(syntax, (key, value: unknown) => {
-    if (key === 'start' || key === 'end') return undefined
-    return value instanceof Map ? sortByName(value) : value
-  })
-
-const serializeBody = memoizeByObject(({ attributes, blocks }: Block) => serialize([attributes, blocks]))
-
-const evaluateBlock = (block: Block, scope: FileScope): HclValue => [
-  readAttributes(block, scope),
-  ...[...new Set(block.blocks.map(typeOfBlock))].flatMap(type =>
-    listNestedBlocks(block, type, scope).map(nested => evaluateBlock(nested.block, nested.scope)),
-  ),
-]
+const serializeBody = memoizeByObject(({ attributes, blocks }: Block) => serializeSyntax([attributes, blocks]))
 
 /** Evaluating it also records the files that it reads, so that these do not count as plain manifests. */
 const readDisabled = (resource: ResourceInstance): DeclaredResource['disabled'] =>
-  resource.type === 'helm_release'
+  isRelease(resource)
     ? { fingerprint: fingerprintOf(evaluateBlock(resource.block, resource.scope)) }
     : readTerraformManifest(resource)
 
@@ -60,7 +45,7 @@ function declareOptionalParts(parent: Block, scope: FileScope, resource: Declare
       ...declareOptionalParts(item.block, item.scope, resource),
     ])
     if (block.type !== 'dynamic') return nested
-    const key = `${typeOfBlock(block)} ${serialize(block.attributes.get('for_each'))}`
+    const key = `${typeOfBlock(block)} ${serializeSyntax(block.attributes.get('for_each'))}`
     const value = items.length > 0 ? undefined : evaluateBlock(block, scope)
     return [declarePart(resource, { key, span: block, definition: serializeBody(block), value }), ...nested]
   })
@@ -73,9 +58,9 @@ function declareBranches({ attributes }: Block, scope: FileScope, resource: Decl
     return listConditionals(span.value).flatMap(({ condition, ifTrue, ifFalse }) => {
       const outcome = evaluate(condition)
       return [ifTrue, ifFalse].map(branch => {
-        const key = `${name} ${serialize(condition)} ${branch === ifTrue}`
+        const key = `${name} ${serializeSyntax(condition)} ${branch === ifTrue}`
         const value = outcome === (branch !== ifTrue) ? evaluate(branch) : undefined
-        return declarePart(resource, { key, span, definition: serialize(branch), value })
+        return declarePart(resource, { key, span, definition: serializeSyntax(branch), value })
       })
     })
   })

@@ -86,7 +86,7 @@ function convertField(name: string, value: HclValue): HclValue {
   if (isCollectionValue(value)) return toHclList(value).map(item => convertField('', item ?? ''))
   const text = toText(value)
   if (BOOLEAN_FIELD.test(name)) return text === 'true'
-  if (text === '' && /^(?:port|protocol|api_group|namespace)$/.test(name)) return null
+  if (text === '' && /^(?:port|protocol|api_group)$/.test(name)) return null
   return NUMBER_FIELD.test(name) && /^\d+$/.test(text) ? Number(text) : text
 }
 
@@ -126,7 +126,7 @@ function convertBlock(block: Block, scope: FileScope, isRead: (name: string) => 
     return [name, !isList || items.length === 0 ? (items[0] ?? null) : items] as const
   })
   const fields = withoutNulls([...attributes, ...blocks])
-  // The provider's default for a subject is the namespace "default", and not that of the binding.
+  // The provider's default for a subject is the namespace "default", and not that of the binding. It keeps "".
   if (fields.get('kind') === 'ServiceAccount' && !fields.has('namespace')) fields.set('namespace', 'default')
   scope.place(fields, block)
   return fields
@@ -147,7 +147,7 @@ function readTypedObject(resource: ResourceInstance): HclValue {
   const isRead = (name: string) => (isWorkload ? WORKLOAD_FIELDS.has(name) : !SKIPPED_FIELD.test(name))
   const object = convertBlock(resource.block, resource.scope, isRead).set('apiVersion', apiVersion).set('kind', kind)
   const metadata = object.get('metadata')
-  const lacksNamespace = !/^(?:Cluster|Namespace|CSI)/.test(kind) && isHclMap(metadata) && !metadata.has('namespace')
+  const lacksNamespace = !/^(?:Cluster|Namespace|CSI)/.test(kind) && isHclMap(metadata) && !metadata.get('namespace')
   return lacksNamespace ? withNamespace(object, 'default', resource) : object
 }
 

@@ -33,9 +33,10 @@ const FOLDER = /(?:\b(?:cd|pushd) +|-chdir=|\bworking[-_]?dir(?:ectory)?: +|\bdi
 /** A YAML list can have "-var" and its argument in two items. */
 const joinListItems = (text: string): string => text.replace(/(-var["']?)\s*\n\s*- /g, '$1 ')
 
+export const canRunTerraform = (file: ChartFile) => isScriptFileName(toTypedPath(file)) || /\.ya?ml$/.test(file.path)
+
 export const readScriptVariables = memoizeByObject((file: ChartFile): OutsideVariable[] => {
-  const isScript = isScriptFileName(toTypedPath(file)) || /\.(?:ya?ml|env)$/.test(file.path)
-  if (!isScript || !/TF_VAR_|-var\b/.test(file.text())) return []
+  if (!(canRunTerraform(file) || file.path.endsWith('.env')) || !/TF_VAR_|-var\b/.test(file.text())) return []
   const lines = splitLogicalLines(joinListItems(blankCommentLines(file.text())))
   // Packer has the same flag.
   const forms = FORMS.filter(({ overridesFiles }) => !overridesFiles || TERRAFORM.test(file.text()))
@@ -71,3 +72,7 @@ export function findScriptVariables(files: readonly ChartFile[], root: string): 
   const scripts = files.filter(file => !isTerragruntFile(file.path) && readScriptVariables(file).length > 0)
   return module => scripts.filter(file => canScriptBeFor(file, module, root)).flatMap(readScriptVariables)
 }
+
+/** An input of an installer is no longer a plain manifest, so a manifest with a command is left out. */
+export const listScriptPaths = (scripts: readonly ChartFile[]): string[] =>
+  scripts.flatMap(file => (/^kind:/m.test(file.text()) ? [] : file.path))

@@ -11,15 +11,15 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import type { InstallerFiles, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
-import { findApplyCommands } from './apply-commands.ts'
+import { listTerraformCommands } from './apply-commands.ts'
 import { listDeclarationsOf } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
-import { findScriptVariables, type OutsideVariable } from './outside-variables.ts'
+import { findScriptVariables, listScriptPaths, type OutsideVariable } from './outside-variables.ts'
 import type { ModuleCall, Run } from './references.ts'
 import { readTerraformRelease } from './releases.ts'
 import { readRemoteModule } from './remote-modules.ts'
-import { findRootResources } from './resources.ts'
+import { findRootResources, isRelease } from './resources.ts'
 import { findTerragruntInputs } from './terragrunt.ts'
 import { type Environment, listTerraformEnvironments, readRootArgument } from './variables-files.ts'
 
@@ -68,11 +68,11 @@ function evaluateRoot(
   return [...(byAlias.size > 0 ? byAlias : [['', []] as const])].map(([alias, ofAlias]) => ({
     alias,
     releases: [
-      ...ofAlias.filter(({ type }) => type === 'helm_release').map(readTerraformRelease),
+      ...ofAlias.filter(isRelease).map(readTerraformRelease),
       ...ofAlias.filter(({ type }) => type === 'module').flatMap(readRemoteModule),
     ],
     manifests: ofAlias
-      .filter(({ type, presence }) => type !== 'helm_release' && type !== 'module' && presence !== false)
+      .filter(resource => !isRelease(resource) && resource.type !== 'module' && resource.presence !== false)
       .flatMap(resource => readTerraformManifest(resource) ?? []),
     declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(listDeclarationsOf),
     unread,
@@ -85,10 +85,11 @@ const isReusable = ({ module, modules }: Root): boolean =>
 
 const nameModule = ({ folder }: Module): string => folder.replace(/.*(?=\bmodules\/)/, '')
 
-function listCircumstances(root: Root, alias: string): string[] {
+function listCircumstances(root: Root, { name, callers }: Environment, alias: string): string[] {
   return [
     ...(isReusable(root) ? [`whether a module calls ${nameModule(root.module)}`] : []),
     ...(alias === '' ? [] : [`the cluster of the provider alias ${alias}`]),
+    ...new Set(callers.map(({ path }) => `whether ${fileNameOfPath(path)} passes the variables of ${name}`)),
   ]
 }
 
@@ -101,7 +102,7 @@ function readEnvironment(
   const { file, module, modules } = root
   const isPublished = modules.isCalled(module)
   const files = [...root.files, ...environment.files]
-  const readPaths = new Set<string>()
+  const readPaths = new Set(listScriptPaths(environment.callers))
   const budget = { steps: INPUT_LIMITS.terraform.steps / root.environments.length }
   const result =
     parser && attemptWithBudget(budget, () => evaluateRoot(root, environment, { lookup, parser, readPaths }))
@@ -128,7 +129,7 @@ function readEnvironment(
       replacesDefaults: true,
       isPublished,
       assumptions: isReusable(root) ? [`${nameModule(module)} is applied with the defaults of its variables`] : [],
-      circumstances: listCircumstances(root, alias),
+      circumstances: listCircumstances(root, environment, alias),
       file,
       inputs,
       ...contents,
@@ -142,7 +143,10 @@ const cache = new WeakMap<ChartFile, { inputs: readonly unknown[]; answers: Answ
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
 function readRootOnce(root: Root, files: InstallerFiles): InstallPlan[] {
   const otherFiles = new Set([...root.environments, ...root.outsideVariables].flatMap(source => source.files))
-  const inputs = [files.hclParser, root.environments.length, ...root.files, ...otherFiles]
+  // A missing file is a new object in each run.
+  const versions = Array.from(otherFiles, file => (file.unreadReason ? file.text() : file))
+  const uses = root.environments.flatMap(({ name, callers }) => [name, ...callers.map(({ path }) => path)])
+  const inputs = [files.hclParser, ...uses, ...root.files, ...versions]
   const known = cache.get(root.file)
   const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
   if (isSame && areAnswersCurrent(known.answers, files)) return known.plans
@@ -171,21 +175,17 @@ export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
   )
   const usedFiles = files.files.filter(({ path }) => !files.isForTest?.(path))
   const finders = [findScriptVariables(usedFiles, files.root), findTerragruntInputs(usedFiles, files)]
-  const listCommands = findApplyCommands(usedFiles, files)
+  const allCommands = listTerraformCommands(usedFiles, files)
   for (const module of roots) {
     const candidates = [
       ...(variablesFiles.get(module) ?? []),
       ...selectSharedFiles(module, variablesFiles.get(undefined) ?? []),
     ]
     const outsideVariables = finders.flatMap(find => find(module))
+    const commands = allCommands.filter(command => command.canBeFor(module))
     const environments = files.hclParser
-      ? listTerraformEnvironments(
-          module,
-          candidates,
-          { listCommands: () => listCommands(module), outsideVariables },
-          files.hclParser,
-        )
-      : [{ name: '', files: [] }]
+      ? listTerraformEnvironments(module, candidates, { commands, outsideVariables }, files.hclParser)
+      : [{ name: '', files: [], callers: [] }]
     const reachedFiles = listReachedModules(module, modules).flatMap(reached => reached.files)
     const file =
       module.files.find(({ path }) => fileNameOfPath(path) === 'main.tf') ??

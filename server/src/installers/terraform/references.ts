@@ -52,12 +52,25 @@ const listBlocks = ({ run, module }: ModuleCall, type: string, word: string): Pl
     return blocks.filter(block => block.type === type).map(block => ({ block, file }))
   })
 
+/** Lists the override files that can change a block. They can be JSON, so only their words count. */
+export const listOverrides = ({ module }: ModuleCall, ...words: string[]): ChartFile[] =>
+  module.files.filter(
+    file =>
+      isOverrideFile(file) &&
+      words.every(word =>
+        file
+          .text()
+          .split(/[^\w-]+/)
+          .includes(word),
+      ),
+  )
+
 /** A block that an override file changes counts as missing, which makes it unknown. */
 function findBlock(call: ModuleCall, type: string, ...labels: string[]): PlacedBlock | undefined {
   const blocks = listBlocks(call, type, labels.at(-1) ?? '').filter(({ block }) =>
     labels.every((label, i) => block.labels[i] === label),
   )
-  return blocks.length === 1 ? blocks[0] : undefined
+  return blocks.length === 1 && listOverrides(call, type, ...labels).length === 0 ? blocks[0] : undefined
 }
 
 export function createFileScope(call: ModuleCall, file: ChartFile): FileScope {
@@ -155,13 +168,14 @@ function readInstances(
 ): HclValue {
   const scope = createFileScope(call, file)
   const instances = listInstances(block, scope)
+  if (!repetitionOf(block))
+    return Array.isArray(instances) && instances.length === 0 ? null : read({ key: undefined, scope })
   if (!Array.isArray(instances)) {
     const member = (key: string) => read(createInstance(block, scope, key, instances))
     return { ...deriveUnknown('instances', [instances, member('0')]), member }
   }
   const values = instances.map(instance => [toText(instance.key ?? ''), read(instance)] as const)
-  if (repetitionOf(block) === 'for_each') return new Map(values)
-  return repetitionOf(block) === 'count' ? values.map(([, value]) => value) : (values[0]?.[1] ?? null)
+  return repetitionOf(block) === 'for_each' ? new Map(values) : values.map(([, value]) => value)
 }
 
 /**

@@ -4,8 +4,7 @@ import { RenderError, spendCharacters } from '../../helm/model/failure.ts'
 import { readHelmValues } from '../../helm/model/read-values.ts'
 import { NOWHERE } from '../../helm/model/trace.ts'
 import type { Origin, ValuesLayer } from '../../helm/model/types.ts'
-import { cutDocuments } from '../../yaml/parse/cut.ts'
-import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import { parseStream } from '../../yaml/parse/stream.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { SOPS_FIELD } from '../../yaml/sops.ts'
 import type { Node } from '../../yaml/tree.ts'
@@ -21,13 +20,13 @@ import {
   type HclValue,
   isCollectionValue,
   isHclMap,
-  isUnknown,
   toHclList,
   toText,
 } from './hcl/values.ts'
 import type { ResourceInstance } from './resources.ts'
 
-const SET_FIELDS = ['set', 'set_list', 'set_sensitive', 'set_wo']
+/** The values of any field but the first two are unknown. */
+export const SET_FIELDS = ['set', 'set_list', 'set_string', 'set_sensitive', 'set_wo']
 
 /** The values of a release as they are written. Each item of `sets` is a map, or unknown. */
 interface WrittenValues {
@@ -54,8 +53,8 @@ export function evaluateValues({ block, scope }: ResourceInstance): WrittenValue
 const hideValue = (item: HclValue): HclValue =>
   isHclMap(item) ? new Map(item).set('value', deriveUnknown('a sensitive value', [item.get('value') ?? null])) : item
 
-export const toUnknownSource = (value: HclValue, keys?: readonly string[]): Unknown => ({
-  title: findUnknown(value)?.title ?? 'values that cannot be read',
+export const toUnknownSource = (value: HclValue, keys?: readonly string[], title?: string): Unknown => ({
+  title: title ?? findUnknown(value)?.title ?? 'values that cannot be read',
   text: fingerprintOf(value),
   keys,
 })
@@ -67,31 +66,33 @@ function readText(value: HclValue, { run, block, origin }: ResourceInstance): Va
   spendCharacters(4 * text.length)
   const values = attempt(() => readHelmValues(text, NOWHERE))
   if (values instanceof RenderError) return [{ unknown: toUnknownSource(value) }]
+  const roots = parseStream(text).documents.map(({ document }) => document.root)
+  // The provider ignores all documents but the first, and Helm does not.
+  const keys = formatKeys([...values.keys()].map(key => [key]))
+  if (roots.slice(1).some(Boolean)) return [{ unknown: toUnknownSource(value, keys, 'a text with several documents') }]
   const file = run.filesByText.get(text)
   if (file && /\.ya?ml$/.test(file.path))
     return [{ layer: { file }, values, ...(!values.has(SOPS_FIELD) && { editableFile: file.path }) }]
   const { start, end } = block.attributes.get('values') ?? block
-  const layers = cutDocuments(text).flatMap(cut => {
-    const { root } = parseDocument(text.slice(cut.start, cut.end))
-    return root?.type === 'mapping' ? { layer: toLayer(root, { ...origin, start, end }) } : []
-  })
+  const place = { ...origin, start, end }
+  const layers = roots.flatMap(root => (root?.type === 'mapping' ? { layer: toLayer(root, place) } : []))
   const openMaps = listOpenMaps(values)
   return [...layers, { values, ...(openMaps.length > 0 && { unknown: toUnknownSource(value, formatKeys(openMaps)) }) }]
 }
 
-/** The provider passes "NAME=VALUE" to Helm's parser of --set, without escaping. */
+/** The provider passes "NAME=VALUE" to Helm's parser of --set, without escaping. The type "literal" has rules of its own. */
 function readSet(item: HclValue): ValuesSource {
   const name = isHclMap(item) ? (item.get('name') ?? undefined) : undefined
   if (!isHclMap(item) || name === undefined || isCollectionValue(name)) return { unknown: toUnknownSource(item) }
-  const [value, type] = [item.get('value') ?? '', item.get('type')]
+  const [value, type] = [item.get('value') ?? '', item.get('type') ?? '']
   const key = toText(name)
   const text = attempt(() => (isCollectionValue(value) ? `{${toHclList(value).map(toText)}}` : toText(value)))
-  if (hasPlaceholder(key) || item.has('repeatedBy') || isUnknown(type) || text instanceof RenderError) {
+  const isParsedByHelm = type === '' || type === 'auto' || type === 'string'
+  if (hasPlaceholder(key) || item.has('repeatedBy') || !isParsedByHelm || text instanceof RenderError) {
     const path = key.replace(/\[.*/s, '').replace(/\\.*/s, PLACEHOLDER).split('.')
-    return { unknown: toUnknownSource(item, formatKeys([path])) }
+    return { unknown: toUnknownSource(item, formatKeys([path]), type === 'literal' ? 'the type "literal"' : undefined) }
   }
-  const escaped = type === 'literal' ? text.replace(/[\\,{]/g, '\\$&') : text
-  return { layer: { set: `${key}=${escaped}`, isString: type === 'string' || type === 'literal' } }
+  return { layer: { set: `${key}=${text}`, isString: type === 'string' } }
 }
 
 export const toValuesSources = ({ texts, sets }: WrittenValues, resource: ResourceInstance): ValuesSource[] => [

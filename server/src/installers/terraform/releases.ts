@@ -6,13 +6,22 @@ import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { distinctUnknowns, exploreOutcomes, formatKeys, listDifferences } from '../outcomes.ts'
 import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
 import { mergeSources, type ValuesSource } from '../values-sources.ts'
-import { listNestedBlocks, readAttribute, readAttributes } from './blocks.ts'
-import { findUnknown, fingerprintOf, type HclValue, isCollectionValue, isUnknown, toText } from './hcl/values.ts'
+import { evaluateBlock, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
+import {
+  findUnknown,
+  fingerprintOf,
+  type HclValue,
+  isCollectionValue,
+  isUnknown,
+  listParts,
+  toText,
+} from './hcl/values.ts'
 import type { Run } from './references.ts'
-import { evaluateValues, toUnknownSource, toValuesSources } from './release-values.ts'
+import { evaluateValues, SET_FIELDS, toUnknownSource, toValuesSources } from './release-values.ts'
 import type { ResourceInstance } from './resources.ts'
 
-const toPattern = (value: HclValue): string => (isCollectionValue(value) ? PLACEHOLDER : toText(value ?? ''))
+export const toPattern = (value: HclValue | undefined): string =>
+  isCollectionValue(value) ? PLACEHOLDER : toText(value ?? '')
 
 /** A repository that is not a URL is a folder, or the name of a repository that Helm knows. */
 function resolveChart(chart: string, repository: string, version: string, { run }: ResourceInstance): ChartReference {
@@ -57,23 +66,40 @@ function readAllBranches(resource: ResourceInstance): { sources: ValuesSource[];
   return { sources: [...first, ...otherUnknowns, ...differences], written }
 }
 
-function listStrings(value: HclValue): string[] {
-  if (typeof value === 'string') return [value]
-  return isCollectionValue(value) ? [...value.values()].flatMap(listStrings) : []
-}
-
 /** The script can be the program or one of its arguments. */
 function describeRenderers(renderers: readonly HclValue[], { lookup, rootFolder, readPaths }: Run): string {
-  const paths = listStrings(renderers).map(path => lookup.join(rootFolder, path))
+  const paths = listParts(renderers).flatMap(path => (typeof path === 'string' ? lookup.join(rootFolder, path) : []))
   for (const path of paths) readPaths.add(path)
   return [fingerprintOf(renderers), ...paths.flatMap(path => lookup.fileAt(path)?.text() ?? [])].join('\n')
 }
 
+/** Terraform's own arguments, and those of a release that set no value and change no object. */
+export const PLAIN_ARGUMENTS = new Set(
+  Object.values({
+    terraform: 'count for_each provider providers source depends_on lifecycle provisioner connection timeouts',
+    chart: 'name namespace chart version devel description verify keyring lint dependency_update pass_credentials',
+    repository:
+      'repository repository_username repository_password repository_ca_file repository_cert_file repository_key_file',
+    upgrade: 'atomic cleanup_on_fail force_update recreate_pods replace max_history take_ownership upgrade_install',
+    run: 'create_namespace timeout wait wait_for_jobs disable_openapi_validation render_subchart_notes set_wo_revision',
+  }).flatMap(names => names.split(' ')),
+)
+
+/** These are evaluated, or only concern hooks and the values of an earlier run. */
+const READ_ARGUMENT = /^(?:values|postrender|skip_crds|disable_webhooks|disable_crd_hooks|reset_values|reuse_values)$/
+
 /** Lists what can change or remove any object of the release. */
-function listWholeChanges({ block, scope, presence, run }: ResourceInstance): Unknown[] {
+function listWholeChanges({ type, block, scope, presence, run }: ResourceInstance): Unknown[] {
   const blocks = listNestedBlocks(block, 'postrender', scope).map(nested => readAttributes(nested.block, nested.scope))
   const renderers = [...blocks, readAttribute(block, 'postrender', scope)].filter(renderer => renderer !== null)
+  const others = [...block.attributes.keys(), ...block.blocks.map(typeOfBlock)].filter(
+    name => !PLAIN_ARGUMENTS.has(name) && !SET_FIELDS.includes(name) && !READ_ARGUMENT.test(name),
+  )
+  const text = others.length > 0 ? fingerprintOf(evaluateBlock(block, scope)) : ''
   return [
+    ...others.map(name => ({ title: `the argument ${name}`, text })),
+    // Its manifests can be filtered or changed before they are applied.
+    ...(type === 'helm_template' ? [{ title: `the use of data.${block.labels.join('.')}`, text: '' }] : []),
     ...(renderers.length > 0 ? [{ title: 'a post-renderer', text: describeRenderers(renderers, run) }] : []),
     ...(isUnknown(presence) ? [toUnknownSource(presence)] : []),
   ].map(unknown => ({ ...unknown, affectsAllObjects: true }))

@@ -5,35 +5,18 @@ import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { listKeysOfValues, toPlainKey } from '../other-tools/keys.ts'
 import type { InstalledRelease } from '../plan.ts'
 import { readAttribute } from './blocks.ts'
-import {
-  fingerprintOf,
-  type HclMap,
-  type HclValue,
-  isCollectionValue,
-  isHclList,
-  isHclMap,
-  toText,
-} from './hcl/values.ts'
+import { fingerprintOf, type HclMap, type HclValue, isHclList, isHclMap, listParts } from './hcl/values.ts'
 import type { Run } from './references.ts'
+import { SET_FIELDS } from './release-values.ts'
+import { PLAIN_ARGUMENTS, toPattern } from './releases.ts'
 import type { ResourceInstance } from './resources.ts'
 
-/** Terraform's own arguments, and those that modules pass on to helm_release under the same name. They set no value. */
-const PLAIN_ARGUMENT =
-  /^(?:source|count|for_each|providers|depends_on|(?:helm_|release_|chart_|kubernetes_|create_)*(?:name|namespace|version|chart|path|repository|description)|atomic|cleanup_on_fail|force_update|recreate_pods|dependency_update|lint|verify|max_history|timeout|wait(?:_for_jobs)?)$/
-
-const toPattern = (value: HclValue | undefined): string =>
-  isCollectionValue(value) ? PLACEHOLDER : toText(value ?? '')
+/** Modules pass these on to helm_release, as they do with its own arguments. They set no value. */
+const NAMING_ARGUMENT =
+  /^(?:helm_|release_|chart_|kubernetes_|create_)*(?:name|namespace|version|chart|path|repository|description)$/
 
 const findField = (settings: HclMap, name: RegExp): string =>
   toPattern([...settings].find(([key]) => name.test(key))?.[1])
-
-/** Lists the maps in the arguments of a module, the outermost first. */
-function listMaps(value: HclValue): HclMap[] {
-  const values = new Set([value])
-  // The loop also visits the values that it adds.
-  for (const each of values) if (isCollectionValue(each)) for (const item of each.values()) values.add(item)
-  return [...values].filter(isHclMap)
-}
 
 function findChart(settings: HclMap, { lookup, rootFolder }: Run): string | undefined {
   const repository = findField(settings, /repo(?:sitory)?(?:_url)?$/)
@@ -58,20 +41,20 @@ function listKeysOfTexts(value: HclValue): string[] {
 
 /** The module can turn any other argument into any value. */
 function listKeysOfArgument(name: string, value: HclValue): string[] {
-  if (value === null || PLAIN_ARGUMENT.test(name)) return []
-  if (/^set(?:_sensitive|_list|_string)?$/.test(name)) return listKeysOfSet(value)
+  if (value === null || PLAIN_ARGUMENTS.has(name) || NAMING_ARGUMENT.test(name)) return []
+  if (SET_FIELDS.includes(name)) return listKeysOfSet(value)
   return name === 'values' ? listKeysOfTexts(value) : [PLACEHOLDER]
 }
 
 /** `settings` has the chart, and is `args` or a map in them. The arguments that contain it set nothing by themselves. */
 function listSetKeys(args: HclMap, settings: HclMap): string[] {
-  const outer = [...args].filter(([, value]) => settings !== args && !listMaps(value).includes(settings))
+  const outer = [...args].filter(([, value]) => settings !== args && !listParts(value).includes(settings))
   return [...outer, ...settings].flatMap(([name, value]) => listKeysOfArgument(name, value))
 }
 
 export function readRemoteModule({ block, scope, origin, presence, run }: ResourceInstance): InstalledRelease[] {
   const args: HclMap = new Map([...block.attributes.keys()].map(name => [name, readAttribute(block, name, scope)]))
-  return (presence === false ? [] : listMaps(args)).flatMap((settings): InstalledRelease[] => {
+  return (presence === false ? [] : listParts(args).filter(isHclMap)).flatMap((settings): InstalledRelease[] => {
     const folder = findChart(settings, run)
     const keys = folder === undefined ? [] : listSetKeys(args, settings)
     if (folder === undefined || keys.length === 0) return []

@@ -3,11 +3,12 @@
 import { isReadResourceType, mayPassChart, needsHclParser } from '../../base/terraform-resources.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Unknown } from '../plan.ts'
+import { blankCommentLines } from '../unevaluated-text.ts'
 import { createInstance, type FileScope, formatInstanceKey, listInstances } from './blocks.ts'
 import type { Block, Expression } from './hcl/syntax.ts'
 import { createUnknown, deriveUnknown, type UnknownValue } from './hcl/values.ts'
 import { isOverrideFile, listLocalSources, type PlacedBlock, parseTerraformFile } from './modules.ts'
-import { callModule, createFileScope, type ModuleCall, type Run, readLocalSource } from './references.ts'
+import { callModule, createFileScope, listOverrides, type ModuleCall, type Run, readLocalSource } from './references.ts'
 
 /** Whether an instance exists, or the value that decides it. */
 type Presence = boolean | UnknownValue
@@ -51,7 +52,9 @@ function combinePresence(outer: Presence, inner: Presence): Presence {
 /** A block without instances is listed once, so that the chart of a disabled release is known. */
 function listPossibleInstances({ block, file }: PlacedBlock, call: ModuleCall, outer: Presence) {
   const scope = createFileScope(call, file)
-  const instances = listInstances(block, scope)
+  const overrides = listOverrides(call, block.type, ...block.labels).map(override => override.text())
+  // An override can change any argument, also `count`.
+  const instances = overrides.length > 0 ? deriveUnknown('an override file', overrides) : listInstances(block, scope)
   if (Array.isArray(instances) && instances.length > 0)
     return instances.map(instance => ({ ...instance, presence: outer }))
   const key = Array.isArray(instances) ? createUnknown('each.key') : instances
@@ -73,41 +76,39 @@ function nameProvider(reference: Expression | undefined): string {
   return reference?.type === 'literal' ? String(reference.value) : ''
 }
 
-const findAlias = (provider: string, { aliases }: Inherited): string =>
+const findAlias = (provider: string, aliases: Inherited['aliases']): string =>
   aliases.get(provider) ?? provider.split('.')[1] ?? ''
 
-function passAliases({ attributes }: Block, inherited: Inherited): Inherited['aliases'] {
+function passAliases({ attributes }: Block, { aliases }: Inherited): Inherited['aliases'] {
   const providers = attributes.get('providers')?.value
-  if (providers?.type !== 'object') return inherited.aliases
-  return new Map(
-    providers.entries.map(([key, value]) => [nameProvider(key), findAlias(nameProvider(value), inherited)]),
-  )
+  if (providers?.type !== 'object') return aliases
+  return new Map(providers.entries.map(([key, value]) => [nameProvider(key), findAlias(nameProvider(value), aliases)]))
 }
 
-function listResourceInstances(
-  { block, file }: PlacedBlock,
-  call: ModuleCall,
-  inherited: Inherited,
-): ResourceInstance[] {
+export const isRelease = ({ type }: ResourceInstance): boolean => type === 'helm_release' || type === 'helm_template'
+
+/** Returns undefined for a block that installs nothing. The data source helm_template counts if its manifests are used. */
+function findType({ block, file }: PlacedBlock, { module }: ModuleCall): string | undefined {
   const [type = '', name] = block.labels
-  if (block.type !== 'resource' || !isReadResourceType(type)) return []
-  const alias = findAlias(nameProvider(block.attributes.get('provider')?.value) || type.replace(/_.*/, ''), inherited)
-  const origin = { file, start: block.start, end: block.end }
-  return listPossibleInstances({ block, file }, call, inherited.presence).map(({ key, scope, presence }) => {
-    const address = `${call.address}${type}.${name}${formatInstanceKey(key)}`
-    return { type, address, block, origin, scope, run: call.run, presence, alias }
-  })
+  if (block.type === 'resource') return isReadResourceType(type) ? type : undefined
+  const isRemote = block.type === 'module' && readLocalSource(block) === undefined
+  if (isRemote && mayPassChart(file.text().slice(block.start, block.end))) return 'module'
+  if (block.type !== 'data' || type !== 'helm_template') return undefined
+  const uses = module.files.flatMap(each => blankCommentLines(each.text()).split(`data.${type}.${name}`).slice(1))
+  return uses.some(rest => !/^(?:[\w-]|\.(?:crds|notes))/.test(rest)) ? type : undefined
 }
 
-function listRemoteCalls(placed: PlacedBlock, call: ModuleCall, inherited: Inherited): ResourceInstance[] {
+function listResourceInstances(placed: PlacedBlock, call: ModuleCall, inherited: Inherited): ResourceInstance[] {
   const { block, file } = placed
-  if (block.type !== 'module' || readLocalSource(block) !== undefined) return []
-  if (!mayPassChart(file.text().slice(block.start, block.end))) return []
-  const alias = findAlias('helm', { ...inherited, aliases: passAliases(block, inherited) })
+  const type = findType(placed, call)
+  if (type === undefined) return []
+  const defaultProvider = type === 'module' ? 'helm' : type.replace(/_.*/, '')
+  const provider = nameProvider(block.attributes.get('provider')?.value) || defaultProvider
+  const alias = findAlias(provider, passAliases(block, inherited))
   const origin = { file, start: block.start, end: block.end }
   return listPossibleInstances(placed, call, inherited.presence).map(({ key, scope, presence }) => {
-    const address = `${call.address}module.${block.labels[0]}${formatInstanceKey(key)}`
-    return { type: 'module', address, block, origin, scope, run: call.run, presence, alias }
+    const address = `${call.address}${type}.${block.labels.at(-1)}${formatInstanceKey(key)}`
+    return { type, address, block, origin, scope, run: call.run, presence, alias }
   })
 }
 
@@ -118,24 +119,20 @@ function collectResources(call: ModuleCall, inherited: Inherited, result: RootRe
     if (!body) result.unreadFiles.add(file)
     for (const block of body?.blocks ?? []) {
       if (block.type === 'module') collectFromCallee({ block, file }, call, inherited, result)
-      for (const list of [listResourceInstances, listRemoteCalls])
-        for (const resource of list({ block, file }, call, inherited)) result.resources.push(resource)
+      for (const resource of listResourceInstances({ block, file }, call, inherited)) result.resources.push(resource)
     }
   }
 }
 
 function collectFromCallee(placed: PlacedBlock, call: ModuleCall, inherited: Inherited, result: RootResources): void {
-  const { module } = callModule(placed, { key: undefined, scope: createFileScope(call, placed.file) }, call) ?? {}
-  const source = readLocalSource(placed.block)
-  if (!module && source !== undefined) {
-    const { block, file } = placed
-    result.missingModules.push({
-      title: `module ${source}, which is not in these files`,
-      text: file.text().slice(block.start, block.end),
-    })
-  }
+  const { block, file } = placed
+  const source = readLocalSource(block)
+  if (source === undefined) return
+  const module = call.run.modules.byFolder.get(call.run.lookup.join(call.module.folder, source))
+  const text = file.text().slice(block.start, block.end)
+  if (!module) result.missingModules.push({ title: `module ${source}, which is not in these files`, text })
   if (!module || !call.run.modules.relevant.has(module) || inherited.folders.includes(module.folder)) return
-  const aliases = passAliases(placed.block, inherited)
+  const aliases = passAliases(block, inherited)
   const folders = [...inherited.folders, module.folder]
   for (const { presence, ...instance } of listPossibleInstances(placed, call, inherited.presence)) {
     const callee = callModule(placed, instance, call)

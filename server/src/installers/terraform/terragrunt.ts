@@ -8,7 +8,7 @@ import type { ChartFile } from '../../helm/model/types.ts'
 import { canBecomeText, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { InstallerFiles } from '../plan.ts'
 import { blankCommentLines } from '../unevaluated-text.ts'
-import type { Expression } from './hcl/syntax.ts'
+import { type Expression, serializeSyntax } from './hcl/syntax.ts'
 import { type Module, parseTerraformFile } from './modules.ts'
 import { type OutsideVariable, readScriptVariables } from './outside-variables.ts'
 
@@ -60,17 +60,13 @@ function canRun(unit: Unit, { folder }: Module, join: InstallerFiles['join']): b
   return canBecomeText(PLACEHOLDER + tail, `/${folder}`)
 }
 
-/** Without the offsets, which any edit above the expression changes. */
-const serialize = (expression: Expression): string =>
-  JSON.stringify(expression, (key, value: unknown) => (key === 'start' || key === 'end' ? undefined : value))
-
 /** Returns undefined as the name of a part whose keys are computed. */
 function listInputs(expression: Expression): { name: string | undefined; text: string }[] {
   if (expression.type === 'call' && expression.name === 'merge') return expression.args.flatMap(listInputs)
-  if (expression.type !== 'object') return [{ name: undefined, text: serialize(expression) }]
+  if (expression.type !== 'object') return [{ name: undefined, text: serializeSyntax(expression) }]
   return expression.entries.map(([key, value]) => ({
     name: key.type === 'literal' ? String(key.value) : undefined,
-    text: serialize(value),
+    text: serializeSyntax(value),
   }))
 }
 

@@ -60,3 +60,10 @@ export const toLiteral = (value: string | number | boolean | null): Expression =
   type: 'literal',
   value: typeof value === 'string' ? value.normalize() : value,
 })
+
+/** Without the offsets, which any edit above the syntax changes, and without the order of attributes. */
+export const serializeSyntax = (syntax: unknown): string =>
+  JSON.stringify(syntax, (key, value: unknown) => {
+    if (key === 'start' || key === 'end') return undefined
+    return value instanceof Map ? [...value].sort(([a], [b]) => (a < b ? -1 : 1)) : value
+  })
