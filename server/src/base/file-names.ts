@@ -68,12 +68,18 @@ const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
 export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.j2,*.tpl,*.env,.sourceignore,Kustomization}`
 
 const SCRIPT =
-  /\.(?:sh|bash|ps1|cmd|bat|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile|[Jj]ustfile|\.envrc)$/
+  /\.(?:sh|bash|zsh|fish|just|ps1|cmd|bat|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile|[Jj]ustfile|\.envrc)$/
 
-const PROGRAM = /\.(?:groovy|py|[Jj]enkinsfile)$|(?:^|[/\\])Jenkinsfile(?:[._-](?!.*\.(?:ya?ml|json|md)$)[^/\\]*)?$/
+const PROGRAM =
+  /\.(?:groovy|py|mjs|[Jj]enkinsfile)$|(?:^|[/\\])(?:\.?mise\.toml|deploy[\w-]*\.[jt]s)$|(?:^|[/\\])Jenkinsfile(?:[._-](?!.*\.(?:ya?ml|json|md)$)[^/\\]*)?$/
 
-/** A Jenkinsfile, Groovy or Python. Python keeps the packages of a virtual environment in site-packages. */
+/** A program whose strings are searched for commands, such as a Jenkinsfile. Python keeps the packages of a virtual environment in site-packages. */
 export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
+
+/** Source code that is no test. Most of it is not loaded. */
+export const isCodeFileName = (path: string): boolean =>
+  /(?<![._](?:test|spec|d))\.(?:[cm]?[jt]s|py|go|groovy|rb|nu|nix|pl|php|lua|cs|java|kts?)$/.test(path) &&
+  !/site-packages[/\\]/.test(path)
 
 /** Whether a program starts processes, and has a string such as "bin/deploy". */
 const mayRunScriptWithoutExtension = (text: string): boolean =>
@@ -160,7 +166,7 @@ export const isInstallerFileName = (path: string): boolean =>
 
 /** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
 export const INSTALLER_FILES_GLOB =
-  '**/{*.sh,*.bash,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars,*.tgz,*.tar.gz}'
+  '**/{*.sh,*.bash,*.zsh,*.fish,*.just,*.mjs,deploy*.js,deploy*.ts,mise.toml,.mise.toml,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars,*.tgz,*.tar.gz}'
 
 /** The "scripts" of a package.json are shell commands. */
 const isPackageFile = (path: string): boolean => /(?:^|[/\\])package\.json$/.test(path)

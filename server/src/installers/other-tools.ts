@@ -1,22 +1,18 @@
-/** Tools such as Skaffold, Tilt and Jenkins are not evaluated. If one of them sets values for a local chart, these are unknown. */
+/** Tools such as Skaffold and Tilt are not evaluated. If one of them sets values for a local chart, these are unknown. */
 
-import { folderOfPath, isArchive, toTypedPath } from '../base/file-names.ts'
+import { folderOfPath, toTypedPath } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoizeByObject, once } from '../base/memoize.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import type { ChartFile } from '../helm/model/types.ts'
 import { parseStream } from '../yaml/parse/stream.ts'
 import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
-import { listEvaluatedFiles } from './commands/read-commands.ts'
 import { listKeysOfValues } from './other-tools/keys.ts'
-import { PIPELINE_TOOLS } from './other-tools/pipelines.ts'
 import { TILT } from './other-tools/tilt.ts'
 import type { UnevaluatedTool, WrittenRelease } from './other-tools/tool.ts'
 import { YAML_TOOLS } from './other-tools/yaml-tools.ts'
 import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan } from './plan.ts'
-import { blankCommentLines } from './unevaluated-text.ts'
-import { findMentionedCharts } from './unread-releases.ts'
 
-const TOOLS = [...YAML_TOOLS, TILT, ...PIPELINE_TOOLS]
+const TOOLS = [...YAML_TOOLS, TILT]
 
 interface ToolFile {
   file: ChartFile
@@ -28,12 +24,11 @@ interface ToolFile {
 interface LocalRelease extends WrittenRelease {
   tool: UnevaluatedTool
   files: readonly ChartFile[]
-  programPaths: readonly string[]
 }
 
 export const readOtherTools: InstallerReader = files =>
   files.files.flatMap(file => {
-    const toolFiles = listEvaluatedFiles(files).has(file) ? [] : readToolFile(file)
+    const toolFiles = readToolFile(file)
     const localReleases = toolFiles.flatMap(toolFile => listLocalReleases(toolFile, files))
     return toPlan(file, localReleases) ?? []
   })
@@ -55,31 +50,23 @@ function toPlan(file: ChartFile, localReleases: readonly LocalRelease[]): Instal
   const groups = [...groupBy(localReleases, ({ chart, name }) => JSON.stringify([chart, name])).values()]
   const releases = groups.flatMap(copies => mergeCopies(copies, file) ?? [])
   if (releases.length === 0) return undefined
-  const inputs = new Set(
-    localReleases.flatMap(release => [...release.files.map(({ path }) => path), ...release.programPaths]),
-  )
+  const inputs = new Set(localReleases.flatMap(release => release.files.map(({ path }) => path)))
   return { name: file.path, tool: first.tool.name, file, inputs: [...inputs], releases, unread: [] }
 }
 
 /** Only keeps the releases whose chart is a folder among the files. */
 function listLocalReleases({ file, tool, releases }: ToolFile, files: InstallerFiles): LocalRelease[] {
   const bases = tool.bases.map(base => (base === 'root' ? files.root.replace(/\/$/, '') : folderOfPath(file.path)))
-  const findMentioned = once(() => findMentionedCharts(blankCommentLines(file.text()), files.chartFolders))
   return releases.flatMap(release => {
     const base = bases.find(folder => files.chartFolders.has(files.join(folder, release.chart)))
     if (base !== undefined)
       return resolveRelease({ ...release, chart: files.join(base, release.chart) }, base, tool, files)
-    const charts = tool.isFallback ? findPossibleCharts(release.chart, files, findMentioned) : []
-    return charts.map(chart => resolveRelease({ ...release, chart }, undefined, tool, files))
+    // A path that starts with a variable, such as {{ root }}/charts/web.
+    const charts = /^\ue000\/[^\ue000]+$/.test(release.chart) ? [...files.chartFolders] : []
+    return charts
+      .filter(folder => canBecomeText(release.chart, `/${folder}`))
+      .map(chart => resolveRelease({ ...release, chart }, undefined, tool, files))
   })
-}
-
-/** The charts that a path can mean if the command runs in another folder, or if the path has a variable. */
-function findPossibleCharts(path: string, { chartFolders }: InstallerFiles, findMentioned: () => string[]): string[] {
-  const tail = path.replace(/^(?:\.{0,2}\/|\ue000\/)+|\/+$/g, '')
-  if (path.includes('://')) return []
-  if (/^[.\ue000]*$/.test(tail) || isArchive(tail)) return findMentioned()
-  return [...chartFolders].filter(folder => canBecomeText(`${PLACEHOLDER}/${tail}`, `/${folder}`))
 }
 
 /** Without `base`, the folder of the relative paths is unknown. */
@@ -96,9 +83,7 @@ function resolveRelease(
     .filter(path => path !== files.join(chart, 'values.yaml'))
   const valuesFiles = paths.map(path => files.fileAt(path))
   const keys = [...release.keys, ...valuesFiles.flatMap(file => (file ? listKeysOfFile(file) : PLACEHOLDER))]
-  const programPaths = (release.postRenderer ?? []).map(path => files.join(base ?? chart, path))
-  const readFiles = [...valuesFiles, ...programPaths.map(path => files.fileAt(path))].filter(file => file !== undefined)
-  return { ...release, tool, keys, files: readFiles, programPaths }
+  return { ...release, tool, keys, files: valuesFiles.filter(file => file !== undefined) }
 }
 
 const listKeysOfFile = memoizeByObject((file: ChartFile): readonly string[] =>
@@ -113,9 +98,8 @@ function mergeCopies(copies: readonly LocalRelease[], file: ChartFile): Installe
   if (!first) return undefined
   const keys = [...new Set(copies.flatMap(copy => copy.keys))]
   const { tool } = first
-  const ownTexts = copies.map(({ text }) => text)
   const texts = new Set([
-    ...(tool.describe ? [tool.describe(ownTexts, file.text())] : ownTexts),
+    ...copies.map(({ text }) => text),
     ...copies.flatMap(copy => copy.files.map(valuesFile => valuesFile.text())),
   ])
   return {
@@ -128,10 +112,9 @@ function mergeCopies(copies: readonly LocalRelease[], file: ChartFile): Installe
     values: [],
     unknown: [
       {
-        title: tool.isFallback ? tool.name : `the values that ${tool.name} sets`,
+        title: `the values that ${tool.name} sets`,
         text: [...texts].join('\n'),
         keys: keys.some(hasPlaceholder) ? undefined : keys,
-        affectsAllObjects: copies.some(({ programPaths }) => programPaths.length > 0),
       },
     ],
   }

@@ -17,6 +17,8 @@ export interface InstallerFiles {
   join(folder: string, path: string): string
   /** Whether a path says that its installer is only for a test or an example. */
   isForTest?: ((path: string) => boolean) | undefined
+  /** Whether a role or policy of the chart in a folder reads one of these keys. */
+  canDecideAccess?: ((folder: string, keys: readonly string[]) => boolean) | undefined
   /** Without it, Terraform's files are not evaluated. */
   hclParser?: HclParser | undefined
 }
@@ -72,6 +74,8 @@ export interface InstalledRelease {
   placeholderSources?: string | undefined
   /** The values file that an edit goes into. It is plain YAML, and preferably only this plan uses it. */
   editableFile?: string | undefined
+  /** Identifies each branch around its command that not all releases of the plan are in. */
+  conditions?: readonly string[] | undefined
   /** True if the installer switches it off. */
   isDisabled?: boolean | undefined
   skipCrds?: boolean | undefined

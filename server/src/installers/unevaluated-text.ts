@@ -12,7 +12,7 @@ export const splitLogicalLines = (text: string): string[] =>
 
 /** The last name in $A, ${env.A}, $(A), ${{ parameters.a }} and << pipeline.parameters.a >>. */
 const listReadVariables = (text: string): string[] =>
-  Array.from(text.matchAll(/(?:\$[{([]{0,2}|<<|\{\{) ?(?:\w+[.:]){0,4}(\w+)/g), ([, name = '']) => name)
+  Array.from(text.matchAll(/(?:\$[{([]{0,2}|<<|\{\{) ?\.?(?:\w+[.:]){0,4}(\w+)/g), ([, name = '']) => name)
 
 /** Adds the lines of a file that can define the variables in some of its texts, so that a diff sees when one changes. */
 export function describeWithDefinitions(texts: readonly string[], fileText: string): string {

@@ -118,7 +118,7 @@ test('What the user cannot list only matters to questions outside of the namespa
     id: 'elsewhere',
     reason: 'the objects elsewhere',
     cause: { type: 'remote' },
-    scope: { kinds: ['RoleBinding'], namespaces: { type: 'all', except: 'shop' } },
+    scope: { kinds: ['RoleBinding'], namespaces: { type: 'all', except: ['shop'] } },
   }
   const opened = open([...DEFAULTS, ...IN_SHOP], [gap])
   assert.match(verdictOf('list pods -n shop --as carol', opened), /^Denied: /)

@@ -4,7 +4,7 @@ import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { mutated } from '../../fuzz/mutators.ts'
 import { assertLinearGrowth } from '../../support/growth.ts'
 import { randomFrom } from '../../support/random.ts'
-import { format, GITLAB, HELM, job, NOT_READ, read, SCRIPT, step, WORKFLOW } from './read-commands.ts'
+import { format, GITLAB, HELM, job, read, SCRIPT, step, WORKFLOW } from './read-commands.ts'
 
 const DEV_AND_PROD = ['@dev dev/app env/dev.yaml', '@prod prod/app env/prod.yaml']
 const inJob = (lines: string[]): string[] => lines.map(line => `@go${line}`)
@@ -78,7 +78,7 @@ const CASES: Record<string, Case[]> = {
     [
       'an edited file',
       `sed -i s/a/b/ env/dev.yaml\n${HELM} -f env/dev.yaml`,
-      ['?/app env/dev.yaml <the file dev.yaml>'],
+      ['?/app env/dev.yaml <a command that writes dev.yaml>'],
     ],
     ['a test cluster', `kind create cluster\n${HELM}`, ['test ?/app']],
     ['a Make target that creates a cluster', `make kind-up\n${HELM}`, ['test ?/app']],
@@ -143,17 +143,17 @@ const CASES: Record<string, Case[]> = {
       `defaults: {run: {shell: cmd}}\n${job(`env: {N: a}\nsteps:\n- run: ${HELM} -n %N%`)}`,
       ['@go a/app'],
     ],
-    ['a PowerShell block', step('pwsh', `if ($x) {\n  ${HELM} -n a\n}`), NOT_READ],
+    ['a PowerShell block', step('pwsh', `if ($x) {\n  ${HELM} -n a\n}`), ['@go a/app']],
     ['an assignment in PowerShell', step('pwsh', `$env:N = 'b'\n${HELM} -n $env:N`), ['@go b/app']],
-    ['splatting', step('pwsh', "$a = 'upgrade', 'app', 'charts/app'\nhelm @a"), NOT_READ],
-    ['Python', step('python', 'run([\n  "helm",\n  "upgrade",\n  name,\n  "charts/app",\n])'), NOT_READ],
-    ['Python without a chart', step('python', 'os.system(f"helm install {n} {c}")'), ['@go unread']],
+    ['splatting', step('pwsh', "$a = 'upgrade', 'app', 'charts/app'\nhelm @a"), ['@go ?/? <an expression>']],
+    ['Python', step('python', 'run([\n  "helm",\n  "upgrade",\n  name,\n  "charts/app",\n])'), ['@go ?/?']],
+    ['Python without a chart', step('python', 'os.system(f"helm install {n} {c}")'), []],
     [
       'PowerShell that installs nothing',
       step('pwsh', `choco install kubernetes-helm\nWrite-Host "${HELM}"\nif ($x) { helm plugin install y }\n# ${HELM}`),
       [],
     ],
-    ['GITHUB_ENV in PowerShell', `${step('pwsh', '"N=b" >> $env:GITHUB_ENV')}    - run: ${HELM} -n $N`, ['@go b/app']],
+    ['GITHUB_ENV in PowerShell', `${step('pwsh', '"N=b" >> $env:GITHUB_ENV')}    - run: ${HELM} -n $N`, ['@go ?/app']],
   ],
   [GITLAB]: [
     [
@@ -242,8 +242,12 @@ describe('GitLab includes', () => {
       { 'a.yml': 'variables: {N: b}' },
       ['@go ?/app'],
     ],
-    ['a file of another project', 'include: [{project: p, file: ci/a.yml}]', { 'ci/a.yml': go }, []],
   ])('reads %s', (_, text, others, expected) => expect(format(GITLAB, text, others)).toEqual(expected))
+
+  it('does not take a local file for that of another project', () => {
+    const plans = read(GITLAB, 'include: [{project: p, file: ci/a.yml}]', { 'ci/a.yml': go })
+    expect(plans.map(({ name }) => name)).toEqual(['ci/a.yml'])
+  })
 
   it('keeps the jobs of includes with rules apart', () => {
     const text = 'include: [{local: a.yml, rules: [{if: $A}]}, {local: b.yml, rules: [{if: $B}]}]'

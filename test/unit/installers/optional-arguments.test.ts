@@ -10,7 +10,6 @@ describe('the optional flags of a Makefile', () => {
     ['ARGS ?= -f env/dev.yaml', '@go ?/app env/dev.yaml'],
     ['', '@go ?/app <$ARGS>'],
     ['ARGS ?= $(OTHER_ARGS)', '@go ?/app <$OTHER_ARGS>'],
-    ['ARGS ?=\nprod:\n\t$(MAKE) go \\\n  ARGS=--set=a=1', '@go ?/app <$ARGS>'],
   ])('with %j', (declaration, expected) => {
     expect(format('Makefile', makefile(declaration))).toEqual([expected])
   })
@@ -19,8 +18,15 @@ describe('the optional flags of a Makefile', () => {
     expect(format('Makefile', makefile('ARGS ?=', '-f $(ARGS)'))).toEqual(['@go ?/app <$ARGS>'])
   })
 
-  it.each(['make go ARGS=-fx', 'export ARGS=-fx\nmake go'])('stay unknown after %j', caller => {
-    expect(format('Makefile', makefile('ARGS ?='), { [SCRIPT]: caller })).toEqual(['@go ?/app <$ARGS>'])
+  it('stay unknown after an export', () => {
+    expect(format('Makefile', makefile('ARGS ?='), { [SCRIPT]: 'export ARGS=-fx\nmake go' })).toEqual([
+      '@go ?/app <$ARGS>',
+    ])
+  })
+
+  it('are those of a caller, and a value of --set is never in a name', () => {
+    const plans = format('Makefile', makefile('ARGS ?=\nprod:\n\t$(MAKE) go \\\n  ARGS=--set=a=secret'))
+    expect(plans).toEqual(['@go@called ?/app a=secret', '@go@default ?/app <$ARGS>'])
   })
 })
 

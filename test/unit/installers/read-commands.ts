@@ -60,4 +60,3 @@ export const format = (path: string, text: string, others?: Record<string, strin
 export const job = (text: string): string => `jobs:\n  go:\n    ${text.replaceAll('\n', '\n    ')}\n`
 export const step = (shell: string, code: string): string =>
   job(`env: {N: a}\nsteps:\n- shell: ${shell}\n  run: ${JSON.stringify(code)}`)
-export const NOT_READ = ['@go ?/? <a step that is not a shell script>']

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mutated } from '../../fuzz/mutators.ts'
 import { randomFrom } from '../../support/random.ts'
-import { format, GITLAB, HELM, job, NOT_READ, read, SCRIPT, step, WORKFLOW } from './read-commands.ts'
+import { format, GITLAB, HELM, job, read, SCRIPT, step, WORKFLOW } from './read-commands.ts'
 
 const KNOWN = ['@go a/app']
 const UNKNOWN = ['@go ?/app']
@@ -14,8 +14,8 @@ const STEPS: [shell: string, code: string, expected: string[]][] = [
   ['pwsh', `${HELM} -n a2>log`, ['@go a2/app']],
   ['pwsh', `Write-Host "Deploy (prod"; ${HELM} -n a`, KNOWN],
   ['pwsh', `if ($LASTEXITCODE) { exit 1 }\n$out = ${HELM} -n a`, KNOWN],
-  ['pwsh', `exit\n${HELM}`, []],
-  ['pwsh', `${HELM} --set a=$true --set b=$(git describe)`, ['@go ?/app a=True b=?']],
+  ['pwsh', `exit\n${HELM}`, UNKNOWN],
+  ['pwsh', `${HELM} --set a=$true --set b=$(git describe)`, ['@go ?/app a=true b=?']],
   ['pwsh', `$ns = "a"\n${HELM} -n $NS`, KNOWN],
   ['pwsh', `$n = "a"\nif ($x) { $n = "b" }\n${HELM} -n $n`, UNKNOWN],
   ['pwsh', `function f { $script:n = "b" }\n$n = "a"\nf\n${HELM} -n $n`, UNKNOWN],
@@ -24,28 +24,26 @@ const STEPS: [shell: string, code: string, expected: string[]][] = [
   ['pwsh', `$n = "a" | x\n${HELM} -n $n`, UNKNOWN],
   ['pwsh', `$n = "a"\n${HELM} -n $n.Length`, UNKNOWN],
   ['pwsh', `param([string]$n = "a")\n${HELM} -n $n`, UNKNOWN],
-  ['pwsh', `./env.ps1\n${HELM} -n $env:N`, UNKNOWN],
-  ['pwsh', `$env:HELM_NAMESPACE = 'a'\n${HELM}`, KNOWN],
+  ['pwsh', `${HELM} --set a=$env:N`, ['@go ?/app a=a']],
+  ['pwsh', `./env.ps1\n${HELM} --set a=$env:N`, ['@go ?/app a=?']],
+  ['pwsh', `$env:HELM_NAMESPACE = 'a'\n${HELM}`, UNKNOWN],
   ['pwsh', 'Set-Location -Path charts/app\nhelm install app . -n a', KNOWN],
-  ['pwsh', `if ($x) { Set-Location b }\n${HELM}`, NOT_READ],
-  ['pwsh', `x | Out-File env/dev.yaml\n${HELM} -f env/dev.yaml`, ['@go ?/app env/dev.yaml <the file dev.yaml>']],
+  ['pwsh', `if ($x) { Set-Location b }\n${HELM}`, UNKNOWN],
+  ['pwsh', `x | Out-File env/dev.yaml\n${HELM} -f env/dev.yaml`, ['@go ?/app env/dev.yaml <an edit of a values file>']],
   ['pwsh', `if ($x) { ${HELM} --dry-run }`, []],
-  ['pwsh', `if ($x) { ${HELM} --dry-run=none }`, NOT_READ],
+  ['pwsh', `if ($x) { ${HELM} --dry-run=none }`, UNKNOWN],
   ['pwsh', 'if (-not (Get-Command helm)) { choco install kubernetes-helm }\nhelm lint charts/app', []],
   ['pwsh', 'helm lint charts/app\nif ($x) { Write-Host "Run helm install" }', []],
-  ['pwsh', `Invoke-Expression "${HELM}"`, NOT_READ],
-  ['pwsh', '$h = (Get-Command helm).Source\n& $h upgrade app charts/app', NOT_READ],
-  [
-    'pwsh',
-    'if ($x) { helm install b oci://o.example/b:1 }\nhelm lint charts/app',
-    ['@go ?/b oci://o.example/b:1 <a step that is not a shell script>'],
-  ],
-  ['pwsh', 'if ($x) { helm install b $chart }\nhelm lint charts/app', NOT_READ],
+  ['pwsh', `Invoke-Expression "${HELM}"`, UNKNOWN],
+  ['pwsh', '$h = (Get-Command helm).Source\n& $h upgrade app charts/app', UNKNOWN],
+  ['pwsh', 'if ($x) { helm install b oci://o.example/b:1 }\nhelm lint charts/app', ['@go ?/b oci://o.example/b:1']],
+  ['pwsh', 'if ($x) { helm install b $chart }\nhelm lint charts/app', []],
+  ['pwsh', 'if ($x) { helm install b $chart --set a=1 }\nhelm lint charts/app', ['@go ?/b <a>']],
   ['cmd', `rem ${HELM}\ncall ${HELM} -n a 2>&1`, KNOWN],
-  ['cmd', `set "F=-n a"\n${HELM} %F%\nif errorlevel 1 echo helm upgrade failed`, KNOWN],
+  ['cmd', `set "F=-n a"\n${HELM} %F%\nif errorlevel 1 echo helm upgrade failed`, ['@go ?/app <$F>']],
   ['cmd', `set /p N=\n${HELM} -n %N%`, UNKNOWN],
-  ['cmd', `if exist x set N=b\n${HELM} -n %N%`, NOT_READ],
-  ['cmd', `if exist x ${HELM}`, NOT_READ],
+  ['cmd', `if exist x set N=b\n${HELM} -n %N%`, UNKNOWN],
+  ['cmd', `if exist x ${HELM}`, UNKNOWN],
 ]
 
 describe('PowerShell and cmd', () => {
@@ -60,7 +58,7 @@ describe('PowerShell and cmd', () => {
   ])('reads %s', (path, text) => expect(format(path, text)).toEqual(['a/app']))
 
   it.each([
-    ['echo "N=b" | Out-File -FilePath $env:GITHUB_ENV -Append', ['@go b/app']],
+    ['echo "N=b" | Out-File -FilePath $env:GITHUB_ENV -Append', UNKNOWN],
     ['if ($x) { "N=b" >> $env:GITHUB_ENV }', UNKNOWN],
     ['"N=b" | x | Out-File $env:GITHUB_ENV', UNKNOWN],
   ])('passes on %s', (code, expected) =>
@@ -101,8 +99,11 @@ describe('the texts that a diff compares', () => {
 
   it.each<[string, Record<string, string>]>([
     ['an expression', { [WORKFLOW]: step('pwsh', `$A = x VALUE\n${set}`) }],
-    ['the env of a block', { [WORKFLOW]: withEnv('pwsh', `if ($x) { ${HELM} }`) }],
-    ['the env of Python', { [WORKFLOW]: withEnv('python', 'run(["helm", "install", name, chart])') }],
+    ['the env of a block', { [WORKFLOW]: withEnv('pwsh', `if ($x) { ${HELM} --set "a=$($env:A + 1)" }`) }],
+    [
+      'the env of Python',
+      { [WORKFLOW]: withEnv('python', 'run(["helm", "install", name, "charts/app", "--set", "a=" + env("A")])') },
+    ],
     ['an export', { [WORKFLOW]: `${step('cmd', 'echo A=VALUE>> %GITHUB_ENV%')}    - run: ${set}` }],
     ['env in flow style', { [WORKFLOW]: withEnv('bash', SCRIPT), [SCRIPT]: set }],
     ['the env of a PowerShell script', { [WORKFLOW]: withEnv('pwsh', './a.ps1'), 'a.ps1': `${HELM} --set a=$env:A` }],

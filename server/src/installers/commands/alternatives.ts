@@ -1,6 +1,7 @@
 /** Evaluates a job once for each way in which it can install its releases. */
 
 import { chartNameOfArchive } from '../../base/archive-names.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByJson } from '../../base/memoize.ts'
@@ -75,6 +76,7 @@ function adjust(base: ReadRelease, next: ReadRelease): ReadRelease {
 
 /** Returns the different ways in which consecutive commands install each release, as for several clusters without a named context. */
 function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
+  const ofAll = listSharedBranches(reads)
   return [
     ...groupBy(
       reads,
@@ -88,8 +90,18 @@ function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
       const unknown = [...read.release.unknown, ...(read.reusesValues ? [previous] : [])]
       ways.push(base ? adjust(base, read) : { ...read, release: { ...read.release, unknown } })
     }
-    return [...groupBy(ways, way => describeRelease(way.release)).values()].flatMap(([way]) => way?.release ?? [])
+    const conditions = listSharedBranches(group).filter(branch => !ofAll.includes(branch))
+    const releases = distinctBy(ways, way => describeRelease(way.release)).map(({ release }) => release)
+    return conditions.length > 0 ? releases.map(release => ({ ...release, conditions })) : releases
   })
+}
+
+/** A command that only waits for another one to succeed is not optional. */
+function listSharedBranches(reads: readonly ReadRelease[]): string[] {
+  const [first = [], ...others] = reads.map(({ call }) =>
+    call.guards.flatMap(({ fork, arm }) => (fork.isExpected ? [] : `${fork.key} ${arm}`)).concat(call.condition ?? []),
+  )
+  return first.filter(branch => others.every(each => each.includes(branch)))
 }
 
 function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], run: Run, room: number): Variant[] {
@@ -174,7 +186,7 @@ function toPlans(job: Job, variants: readonly Variant[], file: ChartFile): Insta
   )
   return variants.map(({ labels, releases, run }) => {
     const texts = labels
-      .filter(({ isKept }) => isKept || variants.length > 1)
+      .filter(({ text, isKept }) => text !== '' && (isKept || variants.length > 1))
       .map(({ text, safeText }) => (safeText === undefined || isShownByReleases(text, releases) ? text : safeText))
     const named = [...new Set(texts.filter(text => !/^(?:then|else|true)$/.test(text)))]
     const ownFile = releases.find(

@@ -1,8 +1,31 @@
-/** Finds what other scripts and jobs pass to a script. It is not evaluated, but a diff must see when it changes. */
+/** Finds what other scripts and jobs pass to a script. A diff must see when that changes. */
 
-import { fileNameOfPath, mayHaveShebang } from '../../base/file-names.ts'
+import {
+  fileNameOfPath,
+  folderOfPath,
+  isScriptFileName,
+  isTerraformFile,
+  mayHaveShebang,
+  toTypedPath,
+} from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
+import { HELM_IN_YAML } from './yaml-code.ts'
+
+export const isMakefile = ({ path }: ChartFile): boolean => /(?:^|\/)(?:GNUm|M|m)akefile$|\.mk$/.test(path)
+
+/** Code, or YAML that is not documentation. A Kubernetes object only counts if it has a helm command. */
+export const mayHaveCommands = memoizeByObject(
+  (file: ChartFile): boolean =>
+    file.unreadReason === undefined &&
+    (/\.ya?ml$/.test(file.path)
+      ? !/(?:^|\/)(?:docs?|ISSUE_TEMPLATE)\/|(?:^|\/)values[^/]*$/.test(file.path) &&
+        (!/^apiVersion:/m.test(file.text()) || HELM_IN_YAML.test(file.text()))
+      : isScriptFileName(toTypedPath(file)) || isTerraformFile(file.path)),
+)
+
+export const MAKE = /(?:(?<![\w/.-])make|\$[({]MAKE[)}]) /
 
 /** The end of a folder, or the place of a command with any variables and flags before it. */
 const BEFORE_CALL =
@@ -18,6 +41,10 @@ export function isScriptMention(script: ChartFile, before: string, after: string
 }
 
 export function mentionsScript(text: string, script: ChartFile): boolean {
+  // Nobody writes the name of these files to call them.
+  if (isMakefile(script)) return MAKE.test(text)
+  if (/(?:^|\/)action\.ya?ml$/.test(script.path))
+    return text.includes('uses: ./') && text.includes(`/${fileNameOfPath(folderOfPath(script.path))}`)
   const parts = text.split(fileNameOfPath(script.path))
   return parts.slice(1).some((after, at) => isScriptMention(script, parts[at] ?? '', after))
 }

@@ -8,7 +8,7 @@ import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { listArchives, toArchiveReference } from '../archives.ts'
 import type { ChartReference } from '../plan.ts'
-import { indexFolders, matchCharts, toAbsolute } from './paths.ts'
+import { indexFolders, matchCharts, rootOf, toAbsolute } from './paths.ts'
 import type { Run } from './programs.ts'
 import { isKnown, MARKER, toPlaceholders } from './symbols.ts'
 
@@ -108,6 +108,12 @@ export function resolveChartArgument(given: ChartArguments, run: Run, file: Char
     const folders = matchCharts(files)(pattern.replace(MARKER, ANY))
     if (folders.length > 0) return { type: 'unknown', folders }
   }
+  // The repository can be checked out in another folder.
+  const root = rootOf(files).length
+  const moved = [...files.chartFolders].filter(
+    each => each.includes('/', root + 1) && absolute.replace(/\/\.?$/, '').endsWith(toAbsolute('', each.slice(root))),
+  )
+  if (moved.length === 1 && moved[0]) return { type: 'local', folder: moved[0] }
   if (!alias || /^(?:charts?|helm|deploy)$/.test(alias)) return undefined
   return indexFolders(files).has(run.paths.resolve(toAbsolute(folder, alias), start) ?? alias)
     ? undefined

@@ -20,12 +20,14 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
   f: 'values',
   n: 'namespace',
   o: 'output',
+  s: 'show-only',
+  a: 'api-versions',
   l: 'labels',
   g: 'generate-name',
 }
 
 const HAS_VALUE =
-  /^(?:values|namespace|output|labels|set(?:-\w+)?|version|repo|timeout|description|history-max|name|name-template|username|password|keyring|(?:ca|cert|key)-file|post-renderer(?:-args)?|kubeconfig|kube-(?:context|apiserver|as-\w+|ca-file|token|tls-server-name)|(?:registry|repository)-\w+|burst-limit|qps|tiller-namespace|color)$/
+  /^(?:values|namespace|output|show-only|api-versions|kube-version|labels|set(?:-\w+)?|version|repo|timeout|description|history-max|name|name-template|username|password|keyring|(?:ca|cert|key)-file|post-renderer(?:-args)?|kubeconfig|kube-(?:context|apiserver|as-\w+|ca-file|token|tls-server-name)|(?:registry|repository)-\w+|burst-limit|qps|tiller-namespace|color)$/
 
 /** Whether a word is a variable for flags, judging by the values that the file gives it. */
 function hasFlags(text: string, symbols: Symbols): boolean {
@@ -91,5 +93,5 @@ export function parseArguments(words: readonly string[], symbols: Symbols): Argu
   if (count === 1) return { flags, name: givenName, chart: first }
   const rest = flags.find(({ name }) => name === '')?.value
   if (second !== undefined) return { flags, name: first, chart: second }
-  return first?.includes('/') ? { flags, name: undefined, chart: first } : { flags, name: first, chart: rest }
+  return /\/|^\.$/.test(first ?? '') ? { flags, name: undefined, chart: first } : { flags, name: first, chart: rest }
 }

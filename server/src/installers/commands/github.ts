@@ -3,15 +3,16 @@
 import { once } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
+import { runForeignCode, runForeignStep } from './foreign-code.ts'
 import { childAt, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import { combineAxes, type Matrix, type Row, readMatrixValue } from './matrix.ts'
-import { translateStep } from './other-languages.ts'
 import { toAbsolute } from './paths.ts'
 import type { Job, Run } from './programs.ts'
 import { type Condition, negate, Scope } from './scope.ts'
 import { parseEmbeddedScript } from './script.ts'
 import { EXPORTED, Shell } from './shell.ts'
 import { isKnown, ROOT } from './symbols.ts'
+import { listCodeOfMapping } from './yaml-code.ts'
 
 const CLUSTER_ACTION = /(?:^|[/_-])(?:kind|k3d|minikube)(?:$|[/@_-])/i
 const OTHER_LANGUAGE = /\b(?:pwsh|powershell|cmd|python|node|deno|ruby|perl)(?![a-z])/
@@ -92,7 +93,9 @@ function testStep(text: string | undefined, context: Context): Condition {
   if (/^(?:true|false|always\(\)|success\(\))$/.test(test)) return test !== 'false'
   const [, left, operator, right = ''] = /^([\w.-]+) *([=!]=) *('[^']*'|\w+)$/.exec(test) ?? []
   if (left === undefined) return context.scope.unknown(test)
-  const isEqual = context.scope.equals(evaluate(left, context), evaluate(right, context))
+  const [a, b] = [evaluate(left, context), evaluate(right, context)]
+  // GitHub ignores case.
+  const isEqual = a.toLowerCase() === b.toLowerCase() || context.scope.equals(a, b)
   return operator === '==' ? isEqual : negate(isEqual)
 }
 
@@ -116,8 +119,9 @@ function runStep(step: Node, file: ChartFile, context: Context, run: Run): true 
   const { scope } = context
   const code = childAt(step, 'run')
   if (CLUSTER_ACTION.test(scalarTextOf(childAt(step, 'uses')) ?? '')) run.createsCluster = true
-  if (code?.type !== 'scalar') return true
   const { offset } = parseJobFile(file)
+  const span = { start: offset + (code ?? step).start, end: offset + (code ?? step).end }
+  const written = file.text().slice(span.start, span.end)
   const changes = scope.isolate(() => {
     const variables = listJobEntries(childAt(step, 'env')).map(
       ([name, value]) => [name, expand(scalarTextOf(value) ?? '', context)] as const,
@@ -125,15 +129,28 @@ function runStep(step: Node, file: ChartFile, context: Context, run: Run): true 
     for (const [name, value] of variables) for (const prefix of ['', 'step.']) scope.set(prefix + name, value)
     const path = expand(readSetting(step, 'working-directory', context) ?? '.', context).replaceAll('\\', '/')
     scope.set('PWD', toAbsolute(ROOT, path))
+    if (code?.type !== 'scalar') {
+      const inputs = [step, childAt(step, 'with')].flatMap(node =>
+        node?.type === 'mapping' ? listCodeOfMapping(node) : [],
+      )
+      const pieces = inputs.map(piece => ({ code: expand(piece.code, context), span }))
+      return runForeignCode(pieces, written, file, scope, run)
+    }
     const language = findOtherLanguage(step, code.text, context)
     const text = expand(code.text, context)
-    const script = language ? translateStep(text, language, scope, run) : text
-    new Shell(run, scope).runScript(
-      parseEmbeddedScript(script, file, { start: offset + code.start, end: offset + code.end }),
-    )
+    if (language) runForeignStep(text, /pwsh|powershell|cmd/.test(language) ? '.ps1' : '.py', file, span, scope, run)
+    else new Shell(run, scope).runScript(parseEmbeddedScript(text, file, span))
   })
   for (const [name, value] of changes)
     if (name.startsWith(EXPORTED)) for (const key of [name, name.slice(EXPORTED.length)]) scope.set(key, value)
+  // Only a plain "echo" is read. Any other write can set the names in the step, and a file can set all.
+  const unread = code && written.replace(/^.*\becho .*>> *"?\$\{?GITHUB_ENV.*/gm, '')
+  if (unread?.includes('GITHUB_ENV')) {
+    const names = Array.from(unread.matchAll(/\b(\w+)(?:=|<<)/g), ([, name = '']) => name)
+    for (const name of names) for (const prefix of ['', EXPORTED]) scope.set(prefix + name, undefined)
+    if (names.length === 0) scope.doubt()
+    run.passed.push({ title: 'a write to GITHUB_ENV', text: unread })
+  }
   return true
 }
 

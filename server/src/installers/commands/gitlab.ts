@@ -1,12 +1,16 @@
 /** Reads the jobs of a GitLab pipeline. */
 
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { listIncludedPaths, listPipelineFiles, type PipelineFile } from './gitlab-includes.ts'
 import { interpolateInputs } from './gitlab-inputs.ts'
-import { childAt, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
+import { childAt, describeNode, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import { combineAxes, type Row, readMatrixValue } from './matrix.ts'
+import type { Caller } from './passed-variables.ts'
+import { readPassed } from './passed-variables.ts'
 import type { Paths } from './paths.ts'
 import type { Job, Run } from './programs.ts'
 import { Scope } from './scope.ts'
@@ -108,15 +112,63 @@ function createScope(layers: readonly Layer[], roots: readonly Layer[], run: Run
   }
   const scope = new Scope(symbols)
   for (const [name, layer] of declared) scope.set(name, expandVariable(name, layer, declared, run))
+  scope.doubt(createOverrideTest(layers, roots, rules))
+  for (const [name, value] of readPassed(listTriggers(roots, run), symbols)) scope.set(name, value)
   scope.set('PWD', ROOT)
   return scope
 }
 
+/** A dotenv report wins over a job's variables. A reference can stand for any variables, and `inherit` can drop them. */
+function createOverrideTest(layers: readonly Layer[], roots: readonly Layer[], rules: readonly Layer[]) {
+  const jobs = roots.flatMap(root => listJobEntries(root.node).map(([, node]) => node))
+  const reports = jobs
+    .filter(job => childAt(job, 'artifacts', 'reports', 'dotenv'))
+    .map(describeNode)
+    .join()
+  const referenced = [...listAt(layers, 'variables'), ...rules]
+    .flatMap(({ node }) => [node, ...listItems(node)])
+    .flatMap(node => (node?.tag === '!reference' ? listAt(roots, ...listTexts(node).slice(0, 1)) : []))
+  const isAnyName =
+    listAt(layers, 'inherit', 'variables').length > 0 ||
+    referenced.some(({ node }) => describeNode(node).includes('"variables"'))
+  return (name: string) => isAnyName || reports.includes(`${name}=`)
+}
+
+/** The variables of a job that starts a child pipeline, and those of its own pipeline, win over the child's. */
+function listTriggers(roots: readonly Layer[], run: Run): Caller[] {
+  const name = fileNameOfPath(roots.at(-1)?.file.path ?? '')
+  const parents = run.paths.files.files.filter(
+    file => /\.ya?ml$/.test(file.path) && hasTrigger(file) && file.text().includes(name),
+  )
+  return parents.flatMap(file => {
+    const { root } = parseJobFile(file)
+    const jobs = listJobEntries(root).filter(([, job]) =>
+      describeNode(childAt(job, 'trigger', 'include')).includes(name),
+    )
+    return jobs.map(([, job]) => {
+      const entries = [root, job].flatMap(owner => listJobEntries(childAt(owner, 'variables')))
+      run.inputs.add(file)
+      run.passed.push({
+        title: `what ${fileNameOfPath(file.path)} passes`,
+        text: entries.map(([key, node]) => key + describeNode(node)).join(),
+      })
+      return {
+        words: [],
+        variables: new Map(entries.map(([key, node]) => [key, scalarTextOf(node)?.match(/^[^$]*$/)?.[0]])),
+      }
+    })
+  })
+}
+
+const hasTrigger = memoizeByObject((file: ChartFile) => !file.unreadReason && file.text().includes('trigger:'))
+
 function runJob(job: readonly Layer[], roots: readonly Layer[], run: Run): void {
   const { symbols } = run
   const layers = listLayers(job, roots, symbols.budget)
+  const inherited = listTexts(listAt(layers, 'inherit', 'default').at(-1)?.node)
+  const hasDefaults = inherited.length === 0 || inherited.some(text => text === 'true' || text === 'before_script')
   const scripts = [
-    listAt([...roots, ...listAt(roots, 'default'), ...layers], 'before_script'),
+    listAt([...(hasDefaults ? [...roots, ...listAt(roots, 'default')] : []), ...layers], 'before_script'),
     listAt(layers, 'script'),
   ]
   const commands = scripts.flatMap(script => listCommands(script.at(-1), roots, symbols.budget))

@@ -39,10 +39,14 @@ export interface Makefile {
   isCutOff: boolean
 }
 
+/** The operator of an assignment that is not imitated. Its value is only a default, whatever is assigned later. */
+export const UNKNOWN = 'unknown'
+
 function parseAssignment(text: string): MakeAssignment | undefined {
   const [, name, operator = '', value = ''] =
     /^(?:(?:export|override|private)\s+)*([\w.-]+)\s*(:{0,3}=|[?+!]=)\s*(.*)$/s.exec(text) ?? []
-  return name === undefined ? undefined : { type: 'assignment', name, operator, value }
+  const isRare = /^(?:\w+\s+)*override\s/.test(text)
+  return name === undefined ? undefined : { type: 'assignment', name, operator: isRare ? UNKNOWN : operator, value }
 }
 
 function splitLines(text: string): RecipeLine[] {
@@ -56,12 +60,12 @@ function splitLines(text: string): RecipeLine[] {
   return lines
 }
 
-function addRule(text: string, targets: Map<string, Target>): Target[] {
+function addRule(text: string, targets: Map<string, Target>, isConditional: boolean): Target[] {
   const [, names = '', rest = ''] = /^([^:=]+)::?(.*)$/s.exec(text) ?? []
   const assignment = parseAssignment(rest.trim())
   return splitWords(names).map(name => {
     const target = targets.get(name) ?? { prerequisites: [], variables: [], recipe: [] }
-    if (assignment) target.variables.push(assignment)
+    if (assignment) target.variables.push(isConditional ? { ...assignment, operator: UNKNOWN } : assignment)
     else for (const word of splitWords(rest)) target.prerequisites.push(word)
     targets.set(name, target)
     return target
@@ -98,13 +102,16 @@ export const parseMakefile = memoizeByObject((file: ChartFile): Makefile => {
       open.push({ conditional, arm: 0, isChained: isElse !== undefined })
     } else if (text === 'endif') while (open.pop()?.isChained);
     else if (assignment) {
-      add(assignment)
+      // make keeps the space before a comment.
+      add(
+        /\S[ \t]+#/.test(line.text) && assignment.value ? { ...assignment, value: `${assignment.value} ` } : assignment,
+      )
       current = []
     } else if (/^define\s/.test(text)) {
       defined = { type: 'assignment', name: splitWords(text)[1] ?? '', operator: '=', value: '' }
       add(defined)
     } else if (/^[-s]?include\s/.test(text)) add({ type: 'include', paths: text.replace(/^\S+/, '') })
-    else if (text !== '') current = addRule(text, makefile.targets)
+    else if (text !== '') current = addRule(text, makefile.targets, open.length > 0)
   }
   return makefile
 })

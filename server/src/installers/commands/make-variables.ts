@@ -2,6 +2,7 @@
 
 import { fileNameOfPath } from '../../base/file-names.ts'
 import type { MakeAssignment } from './make-syntax.ts'
+import { UNKNOWN } from './make-syntax.ts'
 import { type Condition, negate, type Scope } from './scope.ts'
 import { HERE, isKnown, ROOT, START, splitWords } from './symbols.ts'
 import { dirname } from './words.ts'
@@ -110,13 +111,17 @@ export function expandMake(text: string, scope: Scope): string {
 
 /** The value of a variable that the caller can override starts with "?=". */
 export function assignMake({ name, operator, value }: MakeAssignment, scope: Scope): void {
+  // The command line wins over each assignment.
+  if (scope.get(`passed ${name}`) !== undefined) return
   const previous = scope.get(name)
-  if (operator === '?=') scope.set(name, previous ?? `?=${value}`)
+  if (operator === UNKNOWN) for (const key of [name, `passed ${name}`]) scope.set(key, `?=${value}`)
+  else if (operator === '?=') scope.set(name, previous ?? `?=${value}`)
   else if (operator === '!=') scope.set(name, scope.symbols.computed(value))
   else if (operator === '=') scope.set(name, value)
   else if (operator !== '+=') scope.set(name, protect(expandMake(value, scope)))
   else if (previous?.startsWith('?=')) scope.set(name, `${expandReference(name, scope)} ${value}`)
-  else scope.set(name, `${previous ?? ''} ${value}`)
+  else scope.set(name, `${previous ?? ''} ${scope.get(`simple ${name}`) ? protect(expandMake(value, scope)) : value}`)
+  if (operator.endsWith(':=') || operator === '=') scope.set(`simple ${name}`, operator === '=' ? undefined : 'true')
 }
 
 export function assignBuiltIns(path: string, scope: Scope): void {

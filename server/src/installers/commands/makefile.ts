@@ -1,13 +1,15 @@
 /** Reads the targets of a Makefile as jobs. */
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import { type Makefile, type MakeStatement, parseMakefile, type Target } from './make-syntax.ts'
+import { canBecomeText, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { type Makefile, type MakeStatement, parseMakefile, type Target, UNKNOWN } from './make-syntax.ts'
 import { assignBuiltIns, assignMake, expandMake, testMake } from './make-variables.ts'
+import { type Caller, listCallers, readPassed } from './passed-variables.ts'
 import { type Paths, toAbsolute } from './paths.ts'
 import type { Job, Run } from './programs.ts'
-import { negate, Scope } from './scope.ts'
+import { negate, Scope, SETTINGS_FILE } from './scope.ts'
 import { parseEmbeddedScript } from './script.ts'
 import { Shell } from './shell.ts'
 import { START, type Symbols, splitWords } from './symbols.ts'
@@ -27,6 +29,7 @@ function runStatements(statements: readonly MakeStatement[], variables: Variable
     } else
       for (const path of splitWords(scope.symbols.withDefaults(expandMake(statement.paths, scope)))) {
         const file = paths.findFile(toAbsolute(START, path))
+        if (!file && SETTINGS_FILE.test(path)) scope.doubt(name => /^[A-Za-z]/.test(name) && name !== 'MAKE')
         if (!file || included.has(file)) continue
         included.add(file)
         if (parseMakefile(file).isCutOff) throw new RangeError('nested too deeply')
@@ -46,7 +49,12 @@ function runRecipe(name: string, target: Target, file: ChartFile, scope: Scope, 
     const text = expandMake(line.text, scope)
       .replace(/(?<!\\\n)^[\t @+-]+/gm, '')
       .replaceAll('\\\n\t', '\\\n')
-    if (!isOneShell && !run.onCommand && !/install|upgrade|repo|package|push|create|start|sed|yq|>/.test(text)) continue
+    if (
+      !isOneShell &&
+      !run.onCommand &&
+      !/install|upgrade|template|apply|repo|package|push|create|start|sed|yq|cp|mv|>/.test(text)
+    )
+      continue
     const runLine = (): void => {
       // Exported variables of make reach the shell.
       for (const [, used = ''] of `${text} $HELM_NAMESPACE`.matchAll(/\$\{?([A-Za-z_]\w*)/g))
@@ -79,27 +87,44 @@ function listPrerequisites(name: string, { targets }: Makefile): string[] | unde
   return [...names].slice(1)
 }
 
+/** Lists the variables of the patterns that a target fits, as with "deploy-%: A = b". */
+const listPatternVariables = (name: string, { targets }: Makefile) =>
+  [...targets]
+    .filter(
+      ([pattern]) =>
+        pattern !== name && pattern.includes('%') && canBecomeText(pattern.replace('%', PLACEHOLDER), name),
+    )
+    .flatMap(([, { variables }]) => variables.map(assignment => ({ ...assignment, operator: UNKNOWN })))
+
 export function listMakeJobs(file: ChartFile, paths: Paths): Job[] {
   const makefile = parseMakefile(file)
   // The targets after the cut are not known, so one job stands for all of them.
   const unread = { title: 'conditionals that are nested too deeply', text: file.text() }
   if (makefile.isCutOff) return [{ name: file.path, evaluate: run => run.unread.push(unread) }]
-  const variablesFor = memoizeByObject((symbols: Symbols): Variables => {
+  const readVariables = (symbols: Symbols, callers: readonly Caller[]): Variables => {
     const variables = { scope: new Scope(symbols), included: new Set([file]) }
     assignBuiltIns(file.path, variables.scope)
+    for (const [name, value] of readPassed(callers, symbols))
+      for (const key of [name, `passed ${name}`]) variables.scope.set(key, value)
     runStatements(makefile.statements, variables, paths)
     return variables
-  })
+  }
+  const variablesFor = memoizeByObject((symbols: Symbols) => readVariables(symbols, []))
+  const reach = memoize((word: string) =>
+    makefile.targets.has(word) ? [word, ...(listPrerequisites(word, makefile) ?? [])] : [],
+  )
   const evaluate = (name: string, target: Target, run: Run): void => {
-    const { scope, included } = variablesFor(run.symbols)
+    const callers = listCallers(paths.files)(file).filter(({ words }) => words.some(word => reach(word).includes(name)))
+    const { scope, included } = callers.length > 0 ? readVariables(run.symbols, callers) : variablesFor(run.symbols)
     for (const input of included) if (input !== file) run.inputs.add(input)
     scope.isolate(() => {
-      for (const assignment of target.variables) assignMake(assignment, scope)
+      for (const assignment of [...listPatternVariables(name, makefile), ...target.variables])
+        assignMake(assignment, scope)
       runRecipe(name, target, file, scope, run)
       // Prerequisites inherit the target's variables. Otherwise, their releases belong to their own plans.
       const inherits = target.variables.length > 0 && run.calls.length === 0
       if (!inherits && run.calls.length === 0) return
-      const before = inherits ? run : { ...run, calls: [], written: new Map() }
+      const before = inherits ? run : { ...run, calls: [], writes: [] }
       const prerequisites = listPrerequisites(name, makefile)
       if (!prerequisites) run.unread.push({ title: 'a Make target with too many prerequisites', text: file.text() })
       for (const needed of prerequisites ?? []) {

@@ -14,6 +14,8 @@ export interface HelmCall {
   folder: string
   origin: Origin
   guards: Scope['guards']
+  /** The condition of another language that it may depend on. */
+  condition: string | undefined
   /** HELM_NAMESPACE, if the file sets it. */
   namespace: string | undefined
   /** The number of files that were written before it. */
@@ -35,10 +37,12 @@ export interface Run {
   symbols: Symbols
   paths: Paths
   calls: HelmCall[]
+  /** The calls of "helm template", by the absolute path of their output. */
+  rendered: Map<string, HelmCall>
   packaged: PackagedChart[]
   repositories: Map<string, string>
-  /** The absolute paths of the files that commands write, numbered in that order. */
-  written: Map<string, number>
+  /** The absolute paths of the files that commands write, in that order. */
+  writes: { path: string; edit: string | undefined }[]
   inputs: Set<ChartFile>
   /** The programs that it may source, or run as post-renderers. A diff lists a change to one that is not loaded. */
   programPaths: Set<string>
@@ -56,9 +60,10 @@ export const createRun = (symbols: Symbols, paths: Paths): Run => ({
   symbols,
   paths,
   calls: [],
+  rendered: new Map(),
   packaged: [],
   repositories: new Map(),
-  written: new Map(),
+  writes: [],
   inputs: new Set(),
   programPaths: new Set(),
   unread: [],
@@ -78,9 +83,15 @@ export interface Job {
   evaluate(run: Run): void
 }
 
-const WRAPPER =
-  /^(?:sudo|env|time|timeout|command|exec|eval|nice|nohup|microk8s|(?:\w+[_-])?(?:retry|run|try|exec|execute)(?:[_-](?:cmd|command|with_\w+|retry))?)$/
-const WRAPPER_ARGUMENT = /^(?:-|\d|\w+=)/
+/** A prefilter for code. The subcommand can be unknown. */
+export const HELM_COMMAND =
+  /helm\b[\s\S]{0,500}?(?:\b(?:install|upgrade|template)\b|\ue000)|helm\w+\W+(?:install|upgrade)\b/i
+
+/** A program that shows its arguments, or a word of a sentence. Any other program may run its arguments. */
+const MESSAGE =
+  /echo|print|log|info|warn|err|fail|fatal|die|debug|note|msg|message|usage|say|grep|sed|awk|^(?:cat|tee|read|git|gh|Write-\w+)$|^[A-Z][a-z]*$|[.:,)]$/
+
+export const mayRunArguments = (program: string): boolean => !MESSAGE.test(program)
 
 /** The name of a program. A variable such as $HELM stands for its program, even if a command looks up its path. */
 export function nameProgram(word: string, symbols: Symbols): string {
@@ -88,20 +99,35 @@ export function nameProgram(word: string, symbols: Symbols): string {
   const unknown = symbols.sole(name)
   const variable =
     unknown && /^(helm|kind|k3d|minikube|sudo)3?(?:_?(?:bin|binary|cmd|path|exe))?$/i.exec(nameVariable(unknown))
-  return variable?.[1]?.toLowerCase() ?? name.replace(/^(?:microk8s\.)?(helm|kind)(?:3|\.exe|-v?[\d\ue010].*)?$/, '$1')
+  return (
+    variable?.[1]?.toLowerCase() ?? name.replace(/^(?:microk8s\.)?(helm|kind)(?:3|\.exe|[-:]v?[\d\ue010].*)?$/, '$1')
+  )
 }
 
-/** Removes wrappers such as "sudo -E" and "retry 3". Any other word before the program, as in "sudo echo", ends the search. */
+/** Removes wrappers such as "sudo -E" and "aws-vault exec prod --": the words before a command that matters. */
 export function unwrap(command: readonly string[], symbols: Symbols, isFunction: (name: string) => boolean): string[] {
   const [first = '', ...rest] = command
   const words =
-    symbols.sole(first)?.fallback !== undefined ? [...splitWords(symbols.withDefaults(first)), ...rest] : command
-  let at = 0
-  const isWrapper = (word = ''): boolean => !isFunction(word) && WRAPPER.test(nameProgram(word, symbols))
-  while (isWrapper(words[at]) && !/^-[vV]$/.test(words[at + 1] ?? ''))
-    for (at++; WRAPPER_ARGUMENT.test(words[at] ?? ''); at++) if (words[at] === '-u') at++
-  return words.slice(at)
+    symbols.sole(first)?.fallback !== undefined ? [...splitWords(symbols.withDefaults(first)), ...rest] : [...command]
+  if (/^(?:eval|exec|command)$/.test(first) && !rest[0]?.startsWith('-')) return unwrap(rest, symbols, isFunction)
+  for (const [at, word] of words.entries()) {
+    const program = nameProgram(word, symbols)
+    if (at === 0 && (isFunction(word) || !mayRunArguments(program))) break
+    if (/^(?:echo|printf)$|:$/.test(word)) break
+    const after = /^(?:helm|kind|k3d|minikube|make|g?sed|yq|kubectl)$/.test(program) ? words.slice(at + 1) : []
+    const isHelm =
+      program === 'helm' &&
+      /^(?:install|upgrade|template|repo|package|push)$/.test(after[findSubcommand(after, symbols)] ?? '')
+    if (isHelm || createsCluster(program, after) || editsInPlace(program, after) || applies(program, after))
+      return words.slice(at)
+  }
+  return words
 }
+
+export const applies = (program: string, words: readonly string[]): boolean =>
+  /^(?:kubectl|oc|\ue010\d+\ue011)$/.test(program) &&
+  words.some(word => /^(?:apply|create|replace)$/.test(word)) &&
+  !words.some(word => /^--dry-run(?!=none)/.test(word))
 
 /** The usual names of Make targets that create a cluster. The Makefile is not read for a script or job. */
 const CLUSTER_TARGET =

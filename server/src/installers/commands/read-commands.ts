@@ -1,4 +1,4 @@
-/** Reads helm install and helm upgrade in shell scripts, Makefiles, npm scripts, GitHub workflows and GitLab jobs. */
+/** Reads helm install and helm upgrade in shell scripts, Makefiles, npm scripts, GitHub workflows and GitLab jobs, and in code of other languages. */
 
 import { fileNameOfPath, folderOfPath, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -6,19 +6,21 @@ import { prefilter } from '../../base/prefilter.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { InstallerFiles, InstallerReader, InstallPlan } from '../plan.ts'
 import { readJobs } from './alternatives.ts'
-import { describeCall, mentionsScript } from './callers.ts'
+import { describeCall, isMakefile, mayHaveCommands, mentionsScript } from './callers.ts'
+import { listForeignJobs } from './foreign-code.ts'
 import { listGitHubJobs } from './github.ts'
 import { listGitLabJobs } from './gitlab.ts'
 import { listPipelineFiles } from './gitlab-includes.ts'
 import { listMakeJobs } from './makefile.ts'
 import { listNpmJobs } from './npm-scripts.ts'
-import { translateStep } from './other-languages.ts'
+import { listCallers, readPassed } from './passed-variables.ts'
 import { createPaths, type Paths, rootOf } from './paths.ts'
 import type { Job, Run } from './programs.ts'
 import { Scope } from './scope.ts'
-import { parseEmbeddedScript, parseScriptFile } from './script.ts'
+import { parseScriptFile } from './script.ts'
 import { Shell } from './shell.ts'
 import { HERE, START } from './symbols.ts'
+import { HELM_IN_YAML } from './yaml-code.ts'
 
 function createScriptScope(file: ChartFile, run: Run): Scope {
   const scope = new Scope(run.symbols)
@@ -27,15 +29,9 @@ function createScriptScope(file: ChartFile, run: Run): Scope {
   return scope
 }
 
-function runWindowsScript(file: ChartFile, run: Run): void {
-  const scope = createScriptScope(file, run)
-  const code = translateStep(file.text(), file.path.endsWith('.ps1') ? 'pwsh' : 'cmd', scope, run)
-  new Shell(run, scope).runScript(parseEmbeddedScript(code, file, { start: 0, end: file.text().length }))
-}
-
 /** Skips a script without the word "install" or "upgrade" outside of its comments, unless it sources another file. */
 const mayRunInstall = prefilter((file: ChartFile) =>
-  /\b(?:install|upgrade)\b|(?:^|[;&|(){!]|\b(?:if|then|else|do|eval|command))[ \t"']*(?:source|\.)\s/m.test(
+  /\b(?:install|upgrade|template)\b|(?:^|[;&|(){!]|\b(?:if|then|else|do|eval|command))[ \t"']*(?:source|\.)\s/m.test(
     file.text().replace(/^[ \t]*#.*/gm, ''),
   ),
 )
@@ -43,6 +39,7 @@ const mayRunInstall = prefilter((file: ChartFile) =>
 function runScriptFile(file: ChartFile, run: Run): void {
   const shell = new Shell(run, createScriptScope(file, run))
   shell.scope.set('@', run.symbols.optional('@'))
+  for (const [name, value] of readPassed(listCallers(run.paths.files)(file), run.symbols)) shell.scope.set(name, value)
   shell.runScript(parseScriptFile(file))
   shell.runUncalledFunctions(file.text())
 }
@@ -56,15 +53,10 @@ const FORMATS: readonly {
   listParts?(file: ChartFile, files: InstallerFiles): ChartFile[]
 }[] = [
   {
-    pattern: /\.(?:ba)?sh$/,
+    pattern: /\.(?:ba|z)?sh$/,
     starts: ['own', 'root'],
     listJobs: file => [{ name: file.path, evaluate: run => runScriptFile(file, run) }],
     mayInstall: mayRunInstall,
-  },
-  {
-    pattern: /\.(?:ps1|cmd|bat)$/,
-    starts: ['own', 'root'],
-    listJobs: file => [{ name: file.path, evaluate: run => runWindowsScript(file, run) }],
   },
   { pattern: /(?:^|\/)(?:GNUm|M|m)akefile$/, starts: ['own'], listJobs: listMakeJobs },
   { pattern: /(?:^|\/)package\.json$/, starts: ['own'], listJobs: listNpmJobs },
@@ -78,8 +70,22 @@ const FORMATS: readonly {
   },
 ]
 
+const foreignJobsOf = memoizeByObject((file: ChartFile) =>
+  !/\.ya?ml$/.test(file.path) || HELM_IN_YAML.test(file.text()) ? listForeignJobs(file) : [],
+)
+
+const FOREIGN_FORMAT: (typeof FORMATS)[number] = {
+  pattern: /\.ya?ml$/,
+  starts: ['own', 'root'],
+  listJobs: foreignJobsOf,
+}
+
 const hasHelm = memoizeByObject((file: ChartFile) => /helm/i.test(file.text()))
-const hasVerb = memoizeByObject((file: ChartFile) => /install|upgrade/.test(file.text()))
+const hasVerb = memoizeByObject(
+  (file: ChartFile) =>
+    /install|upgrade|hart[\w-]*:/.test(file.text()) ||
+    (file.text().includes(' template ') && /apply|create|replace/.test(file.text())),
+)
 
 /** A script, a Makefile or a pipeline. */
 export interface Program {
@@ -89,21 +95,25 @@ export interface Program {
 }
 
 function addCalls(plans: InstallPlan[], script: ChartFile, programs: readonly Program[]): InstallPlan[] {
-  const callers = programs.filter(
-    ({ parts }) => !parts.includes(script) && parts.some(part => mentionsScript(part.text(), script)),
-  )
-  const calls = callers.map(({ file, parts }) => ({
-    title: `what ${fileNameOfPath(file.path)} passes`,
-    text: describeCall(parts, script),
-  }))
-  const paths = callers.flatMap(({ parts }) => parts.map(({ path }) => path))
+  const callers = programs
+    .filter(({ parts }) =>
+      parts.some(part => (part !== script || isMakefile(part)) && mentionsScript(part.text(), script)),
+    )
+    .map(({ file, parts }) => ({
+      parts,
+      title: `what ${fileNameOfPath(file.path)} passes`,
+      text: describeCall(parts, script),
+    }))
+    .filter(({ text }) => text !== '')
+  const paths = callers.flatMap(({ parts }) => parts.filter(part => part !== script).map(({ path }) => path))
   return plans.map(each => ({
     ...each,
-    calls: [...(each.calls ?? []), ...calls],
+    calls: [...(each.calls ?? []), ...callers.map(({ title, text }) => ({ title, text }))],
     inputs: [...each.inputs, ...paths],
   }))
 }
 
+/** Lists the files whose own language is evaluated. */
 export const listPrograms = memoizeByObject((files: InstallerFiles) =>
   files.files.flatMap((file): Program[] => {
     const path = toTypedPath(file)
@@ -112,10 +122,14 @@ export const listPrograms = memoizeByObject((files: InstallerFiles) =>
   }),
 )
 
-/** The files whose commands are evaluated. */
 export const listEvaluatedFiles = memoizeByObject(
   (files: InstallerFiles): ReadonlySet<ChartFile> => new Set(listPrograms(files).flatMap(({ parts }) => parts)),
 )
+
+const listForeignPrograms = (files: InstallerFiles): Program[] =>
+  files.files
+    .filter(file => !listEvaluatedFiles(files).has(file) && mayHaveCommands(file))
+    .map(file => ({ file, format: FOREIGN_FORMAT, parts: [file] }))
 
 export function openProgram({ file, format }: Program, files: InstallerFiles): { jobs: Job[]; paths: Paths } {
   const starts = new Set(format.starts.map(start => (start === 'own' ? folderOfPath(file.path) : rootOf(files))))
@@ -124,7 +138,7 @@ export function openProgram({ file, format }: Program, files: InstallerFiles): {
 }
 
 export const readHelmCommands: InstallerReader = files => {
-  const programs = listPrograms(files)
+  const programs = [...listPrograms(files), ...listForeignPrograms(files)]
   return programs.flatMap(program => {
     const { file, format, parts } = program
     if (!parts.some(hasHelm) || !parts.some(hasVerb) || format.mayInstall?.(file) === false) return []

@@ -3,9 +3,13 @@
 import { fileNameOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { listKeysOfValues } from '../other-tools/keys.ts'
 import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
 import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
+import { parseJobFile } from './job-yaml.ts'
+import { findEarlierWrite } from './outputs.ts'
 import { matchFiles, toAbsolute } from './paths.ts'
 import { addProgramPaths, type HelmCall, type Run } from './programs.ts'
 import { readSetFlag, SET_FLAGS } from './set-flags.ts'
@@ -89,44 +93,76 @@ function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCal
   for (const file of files) run.inputs.add(file)
   const texts = files.map(file => file.unreadReason ?? file.text())
   return {
-    title: 'a post-renderer',
+    title: flags.some(({ name }) => name === 'show-only') ? 'a filter of helm template' : 'a post-renderer',
     text: [...words.map(word => symbols.describe(word)), ...texts].join('\n'),
     affectsAllObjects: true,
   }
 }
 
-function readValues(flags: readonly Flag[], call: HelmCall, start: string, run: Run) {
+function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: string, run: Run) {
   const { symbols, paths } = run
-  const sources: (ValuesLayer | Unknown)[] = []
-  const toUnknown = (text: string, title: string): Unknown => ({
-    title: symbols.list(text)[0]?.title ?? title,
-    text: symbols.describe(text),
-  })
-  let editableFile: string | undefined
-  let split: Split | undefined
-  for (const { value, addedBy } of flags.filter(({ name }) => name === 'values'))
-    for (const text of value.split(',')) {
-      const absolute = toValuesPath(text, call.folder, symbols)
-      const path = paths.resolve(absolute, start)
-      if (path !== undefined && addedBy === undefined) split ??= splitByFiles(path, run)
-      const file = path === undefined ? undefined : paths.files.fileAt(path)
-      const isPlain = file && !file.unreadReason && !isEncrypted(file) && addedBy === undefined
-      const isWritten = (run.written.get(absolute.replaceAll('/./', '/')) ?? call.writes) < call.writes
-      const title = describeSource(text)
-      if (isPlain) sources.push({ file })
-      else if (file) run.inputs.add(file)
-      if (!isPlain || isWritten)
-        sources.push({ ...toUnknown(text, title), ...(file && !isPlain && { text: file.text() }) })
-      editableFile = isPlain && !isWritten && /\.ya?ml$/.test(file.path) ? file.path : undefined
-    }
-  for (const kind of SET_FLAGS)
-    for (const flag of flags) if (flag.name === kind) sources.push(readSetFlag(flag, call.origin, symbols))
-  for (const { name, value } of flags) {
-    if (name === '') sources.push(toUnknown(value, 'an unknown argument'))
-    if (name === 'post-renderer') sources.push(readPostRenderer(value, flags, call, run))
+  const path = paths.resolve(toValuesPath(text, call.folder, symbols), start)
+  const split = path !== undefined && addedBy === undefined ? splitByFiles(path, run) : undefined
+  const file = path === undefined ? undefined : paths.files.fileAt(path)
+  const unknown = toUnknown(text, describeSource(text), symbols)
+  if (!file) return { sources: [unknown], split }
+  const isPlain = !file.unreadReason && !isEncrypted(file)
+  if (isPlain && addedBy === undefined) {
+    const writes = findEarlierWrite(file, call, start, run)
+    const editableFile = writes.length === 0 && /\.ya?ml$/.test(file.path) ? file.path : undefined
+    return { sources: [{ file }, ...writes], editableFile, split }
   }
-  const values = sources.filter((source): source is ValuesLayer => !('title' in source))
-  return { values, unknown: sources.filter(source => 'title' in source), editableFile, split }
+  run.inputs.add(file)
+  const keys = isPlain ? listKeysOfValues(parseJobFile(file).root) : undefined
+  return { sources: [{ ...unknown, text: file.text(), keys: keys?.some(hasPlaceholder) ? undefined : keys }], split }
+}
+
+const toUnknown = (text: string, title: string, symbols: Symbols): Unknown => ({
+  title: symbols.list(text)[0]?.title ?? title,
+  text: symbols.describe(text),
+})
+
+function readValues(flags: readonly Flag[], chart: ChartReference, call: HelmCall, start: string, run: Run) {
+  const { symbols, paths } = run
+  const { files } = paths
+  const ofFiles = flags
+    .filter(({ name }) => name === 'values')
+    .flatMap(flag =>
+      flag.value.split(',').map(value => ({ flag, ...readValuesFile({ ...flag, value }, call, start, run) })),
+    )
+  const ofSets = SET_FLAGS.flatMap(kind => flags.filter(({ name }) => name === kind)).map(flag => ({
+    flag,
+    sources: [readSetFlag(flag, call.origin, symbols, ofFiles.length > 0)],
+  }))
+  const defaults = chart.type === 'local' ? files.fileAt(files.join(chart.folder, 'values.yaml')) : undefined
+  const sources: (ValuesLayer | Unknown)[] = [...ofFiles, ...ofSets].flatMap<ValuesLayer | Unknown>(
+    each => each.sources,
+  )
+  if (defaults) sources.push(...findEarlierWrite(defaults, call, start, run))
+  for (const { name, value } of flags) {
+    if (name === '') sources.push(toUnknown(value, 'an unknown argument', symbols))
+    if (name === 'post-renderer' || name === 'show-only') sources.push(readPostRenderer(value, flags, call, run))
+  }
+  const decides = (source: ValuesLayer | Unknown) =>
+    'keys' in source && source.keys && chart.type === 'local' && files.canDecideAccess?.(chart.folder, source.keys)
+  const added = [...ofFiles, ...ofSets].find(
+    ({ flag, sources }) => symbols.sole(flag.addedBy ?? '')?.split && sources.some(decides),
+  )
+  return {
+    values: sources.filter((source): source is ValuesLayer => !('title' in source)),
+    unknown: sources.filter(source => 'title' in source),
+    editableFile: ofFiles.at(-1)?.editableFile,
+    split: ofFiles.find(({ split }) => split)?.split ?? (added && splitByFlag(added.flag, symbols)),
+  }
+}
+
+/** The side of a branch that adds a flag is named after its key or file. The other side keeps the name of the job. */
+function splitByFlag({ name, value, addedBy = '' }: Flag, symbols: Symbols): Split | undefined {
+  const { split, branches = [] } = symbols.sole(addedBy) ?? {}
+  const label = name === 'values' ? toSuffix(value) : value.replace(/[=[].*/s, '')
+  const arm = branches.findIndex(branch => branch.includes(value))
+  const suffixOf = (at: number) => (at === Math.max(arm, 0) ? label.replace(/[^\w-]+/g, '-') : '')
+  return split && { options: split.options.map(({ choices }, at) => ({ choices, suffix: suffixOf(at) })) }
 }
 
 /** Returns undefined if the command installs nothing. */
@@ -145,8 +181,9 @@ export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: S
     .filter(flag => /^(?:set.*|)$/.test(flag.name))
     .flatMap(({ value }) => symbols.list(value))
     .find(value => value.split?.isEager)
+  const further = flags.filter(flag => flag.name === '').map(({ value }) => value)
   const branches =
-    splitByBranches([...files, chartWord, namespace, name, call.folder], symbols) ??
+    splitByBranches([...files, chartWord, namespace, name, call.folder, ...further], symbols) ??
     (eager?.split && { ...eager.split, isForSet: true })
   const given = {
     chart: symbols.withDefaults(chartWord),
@@ -156,10 +193,9 @@ export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: S
   }
   const readings = paths.starts.flatMap(start => {
     const chart = resolveChartArgument({ ...given, start }, run, call.origin.file)
-    const read = readValues(flags, call, start, run)
-    return chart
-      ? [{ chart, ...read, score: (isInFiles(chart) ? 1000 : 0) + read.values.length + (read.split ? 1 : 0) }]
-      : []
+    if (!chart) return []
+    const read = readValues(flags, chart, call, start, run)
+    return { chart, ...read, score: (isInFiles(chart) ? 1000 : 0) + read.values.length + (read.split ? 1 : 0) }
   })
   const [best] = readings.sort((a, b) => b.score - a.score)
   if (!best) return branches && { split: branches }

@@ -9,6 +9,8 @@ type Changes = Map<string, Value | undefined>
 /** An undecided branch. Its split has one option for each arm, unless it is eager. */
 interface Fork extends Split {
   key: string
+  /** True for the success of a command in `a && b`, and for the first round of a loop. */
+  isExpected?: boolean
 }
 
 /** The result of a test. */
@@ -19,7 +21,13 @@ export const negate = (condition: Condition): Condition =>
     ? !condition
     : { ...condition, options: condition.isEager ? condition.options : condition.options.toReversed() }
 
+export const asExpected = (condition: Condition): Condition =>
+  typeof condition === 'boolean' ? condition : { ...condition, isExpected: true }
+
 const isArgument = (key: string | undefined): boolean => /^\$(?:\d+|OPTARG)$/.test(key ?? '')
+
+/** A file of variables such as .env or settings.conf, unlike a library or a profile. */
+export const SETTINGS_FILE = /(?:env|vars|conf|settings)[^/]*$/i
 
 export class Scope {
   readonly symbols: Symbols
@@ -49,6 +57,13 @@ export class Scope {
       items?.map(item => this.symbols.limit(item)),
     )
     this.symbols.budget.spend(items?.length ?? 1)
+  }
+
+  /** After a write that is not read, each plain value is only a default: it counts in names and paths, but not in --set. */
+  doubt(isWritten: (name: string) => boolean = name => /^[A-Za-z]/.test(name)): void {
+    for (const [name, items] of [...this.values])
+      if (items?.length === 1 && /^[\w./-]+$/.test(items[0] ?? '') && isWritten(name))
+        this.set(name, this.symbols.variable(name, items[0]))
   }
 
   /** Describes code that is not evaluated, together with all that it can read: variables, defaults and matrices. */

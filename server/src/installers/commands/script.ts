@@ -31,8 +31,15 @@ export const parseScriptFile = memoizeByObject((file: ChartFile): Script => {
 
 const parserOf = memoizeByObject((_: ChartFile) => memoizeLast(parse, INPUT_LIMITS.helmCommands.cachedScripts))
 
+/** Parses code that a command gets as text. Backticks in it are more often quotes than commands. */
+export const parseInnerScript = (code: string, outer: Script, command: Command): Script => ({
+  id: `${outer.id} ${command.pos}`,
+  tree: parse(code.replace(/`[^`]*`/g, '$_')),
+  locate: () => outer.locate(command),
+})
+
 const findVerbs = (text: string): number[] =>
-  [...text.matchAll(/(?<![\w-])(?:install|upgrade)\b/g)].map(match => match.index)
+  [...text.matchAll(/(?<![\w-])(?:install|upgrade|template)\b/g)].map(match => match.index)
 
 /**
  * Parses code that was expanded from a span of a file. Offsets do not survive YAML's folding or the expansion, so a

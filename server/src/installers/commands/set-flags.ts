@@ -48,9 +48,11 @@ function toLayer(flag: Flag, origin: Origin): ValuesLayer | undefined {
   return { set: text.replace(/=[^,]*/g, `=${PLACEHOLDER}`), isString: true }
 }
 
-export function readSetFlag(flag: Flag, origin: Origin, symbols: Symbols): ValuesLayer | Unknown {
+/** A map in --set-json replaces that of a values file, whereas layers are merged. */
+export function readSetFlag(flag: Flag, origin: Origin, symbols: Symbols, hasFiles: boolean): ValuesLayer | Unknown {
   const { name, value, addedBy } = flag
-  const layer = addedBy === undefined ? toLayer(flag, origin) : undefined
+  const replacesMap = hasFiles && name === 'set-json' && /^[\w.-]+=\s*\{/.test(value)
+  const layer = addedBy === undefined && !replacesMap ? toLayer(flag, origin) : undefined
   const byDefault = symbols.withDefaults(value)
   if (layer && byDefault !== value) return { ...layer, withDefaults: toLayer({ ...flag, value: byDefault }, origin) }
   if (layer) return layer

@@ -4,21 +4,24 @@ import type { AndOr, Case, Command, CompoundList, For, If, ParsedScript, Stateme
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { matchPattern, type TestContext, testExpression, testWords } from './conditions.ts'
 import { Flow } from './flow.ts'
+import { followOutput, noteEdits, noteWrite } from './outputs.ts'
 import { rootOf } from './paths.ts'
 import {
   addProgramPaths,
   addRepository,
   createsCluster,
-  editsInPlace,
   findSubcommand,
+  HELM_COMMAND,
+  type HelmCall,
+  mayRunArguments,
   nameProgram,
   predictOutput,
   type Run,
   unwrap,
 } from './programs.ts'
 import { notePackage, notePush, withLocalChart } from './published-charts.ts'
-import { type Condition, negate, type Scope } from './scope.ts'
-import { parseScriptFile, type Script } from './script.ts'
+import { asExpected, type Condition, negate, type Scope, SETTINGS_FILE } from './scope.ts'
+import { parseInnerScript, parseScriptFile, type Script } from './script.ts'
 import { HERE, isKnown, ROOT, splitWords } from './symbols.ts'
 import { assign, changeFolder, toAbsoluteInShell } from './variables.ts'
 import { expandText, expandWords } from './words.ts'
@@ -27,6 +30,8 @@ type Node = Statement['command'] | CompoundList
 
 /** The prefix of the variables that a step writes to $GITHUB_ENV. */
 export const EXPORTED = 'env.'
+/** The variable with the condition of another language around the code. */
+export const CONDITION = '?condition'
 const DECLARATIONS = ['export', 'local', 'declare', 'typeset', 'readonly']
 
 /** Recognizes `set -- a b` and `set a b`, as opposed to `set -o pipefail`. */
@@ -45,6 +50,8 @@ export class Shell implements TestContext {
   private output: string | undefined
   private shifted = 0
   private hasUnknownCommand = false
+  /** The "helm template" whose output the current command of a pipeline reads. */
+  private piped: HelmCall | undefined
 
   constructor(run: Run, scope: Scope) {
     this.run = run
@@ -130,7 +137,9 @@ export class Shell implements TestContext {
           return node.prefixes.some(({ type }) => type === 'Negation')
             ? negate(this.runNode(first))
             : this.runNode(first)
+        this.piped = undefined
         for (const command of node.commands) this.flow.inSubshell(() => this.runNode(command))
+        this.piped = undefined
         break
       }
       case 'Subshell':
@@ -178,7 +187,10 @@ export class Shell implements TestContext {
         return results[0] === results[1] ? results[0] : undefined
       }
       const command = node.commands[at]
-      if (command && status === (node.operators[at - 1] !== '||')) status = this.runNode(command)
+      if (!command || status !== (node.operators[at - 1] !== '||')) continue
+      const isTest =
+        command.type === 'TestCommand' || (command.type === 'Command' && /^(?:\[|test)$/.test(command.name?.text ?? ''))
+      status = isTest ? this.runNode(command) : asExpected(this.runNode(command))
     }
     return status
   }
@@ -241,7 +253,7 @@ export class Shell implements TestContext {
       })
       this.flow.endJumps('break')
     }
-    this.flow.branch(this.scope.unknown(`${this.script?.id} loop ${pos}`), repeat, () => {})
+    this.flow.branch(asExpected(this.scope.unknown(`${this.script?.id} loop ${pos}`)), repeat, () => {})
   }
 
   private declareVariables(node: Command, isLocal: boolean): true {
@@ -280,19 +292,13 @@ export class Shell implements TestContext {
     return status
   }
 
-  private noteWrite(path: string): void {
-    const { written } = this.run
-    const key = this.scope.symbols.withDefaults(toAbsoluteInShell(path, this.scope)).replaceAll('/./', '/')
-    if (!written.has(key)) written.set(key, written.size)
-  }
-
   private noteRedirects(node: Command, words: readonly string[]): void {
     for (const redirect of node.redirects) {
       if (redirect.type !== 'Redirect' || !redirect.target || !/^>>?$/.test(redirect.operator)) continue
       if (redirect.target.text.includes('GITHUB_ENV')) {
         const [, name, operator, value = ''] = /^(\w+)(=|<<)(.*)$/s.exec(words.slice(1).join(' ')) ?? []
         if (name) this.scope.set(EXPORTED + name, operator === '=' ? value : this.scope.symbols.variable(name))
-      } else this.noteWrite(expandText(redirect.target, this))
+      } else noteWrite(expandText(redirect.target, this), undefined, this.run, this.scope)
     }
   }
 
@@ -302,11 +308,25 @@ export class Shell implements TestContext {
     run.onCommand?.([first, ...words], scope.get('PWD') ?? '')
     const program = nameProgram(first, scope.symbols)
     if (program === 'helm') return this.runHelm(words, node)
+    this.piped = followOutput(this.piped, program, words, run, scope)
+    if (mayRunArguments(program)) this.runInnerCode(words, node)
     if (createsCluster(program, words)) run.createsCluster = true
-    if (editsInPlace(program, words)) for (const word of words) this.noteWrite(word)
+    noteEdits(program, words, run, scope)
     if (!isKnown(program)) this.hasUnknownCommand = true
     this.output = predictOutput(program, words, path => toAbsoluteInShell(path, this.scope))
     return this.runBuiltin(program, words)
+  }
+
+  /** Runs the code in an argument or a here-document, as with "bash -c" and "ssh". A first argument is more often a message. */
+  private runInnerCode(words: readonly string[], node: Command): void {
+    const documents = node.redirects.flatMap(each => (each.type === 'HereDoc' ? each.body.text : []))
+    for (const code of [...words.slice(1), ...documents]) {
+      const { script } = this
+      if (!script || !code.includes(' ') || !HELM_COMMAND.test(code) || this.active.has(code)) continue
+      this.active.add(code)
+      this.flow.inSubshell(() => this.runScript(parseInnerScript(code, script, node)))
+      this.active.delete(code)
+    }
   }
 
   private runHelm(words: readonly string[], node: Command): Condition | undefined {
@@ -315,17 +335,26 @@ export class Shell implements TestContext {
     if (words[at] === 'repo' && words[at + 1] === 'add') addRepository(words.slice(at + 2), run)
     if (words[at] === 'package') notePackage(words.slice(at + 1), run, scope)
     if (words[at] === 'push') notePush(words.slice(at + 1), run, scope)
-    if (this.script && (words[at] === 'install' || words[at] === 'upgrade'))
-      run.calls.push({
+    if (this.script && /^(?:install|upgrade|template)$/.test(words[at] ?? '')) {
+      const call = {
         words: withLocalChart(words, run, scope)
           .filter((word, i) => i > at || (i < at && word !== 'secrets'))
           .map(word => scope.withImplied(word)),
         folder: scope.get('PWD') ?? '',
         origin: this.script.locate(node),
         guards: scope.guards,
+        condition: scope.get(CONDITION),
         namespace: scope.get('HELM_NAMESPACE'),
-        writes: run.written.size,
-      })
+        writes: run.writes.length,
+      }
+      const saved = node.redirects.find(
+        each => each.type === 'Redirect' && /^>>?$/.test(each.operator) && !each.descriptor,
+      )
+      if (words[at] !== 'template') run.calls.push(call)
+      else if (saved?.type === 'Redirect' && saved.target)
+        run.rendered.set(toAbsoluteInShell(expandText(saved.target, this), scope), call)
+      else this.piped = call
+    }
     return /^(?:add|update|build)$/.test(words[at + 1] ?? '') || undefined
   }
 
@@ -356,6 +385,7 @@ export class Shell implements TestContext {
     const absolutePath = scope.symbols.withDefaults(toAbsoluteInShell(path, this.scope))
     const file = run.paths.findFile(absolutePath)
     if (!file) addProgramPaths(absolutePath, run)
+    if (!file && SETTINGS_FILE.test(absolutePath)) scope.doubt()
     if (!file || file.unreadReason || this.active.has(file.path)) return
     const outer = scope.get('BASH_SOURCE')
     const isSibling = folderOfPath(file.path) === run.paths.resolve(HERE, '')

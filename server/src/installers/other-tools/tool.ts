@@ -8,10 +8,6 @@ export interface UnevaluatedTool {
   words: RegExp
   /** Where its relative paths start: in the folder of its file, or in the repository's root. The first match counts. */
   bases: readonly ('folder' | 'root')[]
-  /** True if it stands for any tool that runs helm commands. Such a command can run in any folder. */
-  isFallback?: boolean
-  /** Adds what else decides the texts of some releases. */
-  describe?(texts: readonly string[], fileText: string): string
   listReleases(text: string): WrittenRelease[]
 }
 
@@ -26,6 +22,4 @@ export interface WrittenRelease {
   valuesFiles: readonly string[]
   /** The keys that it sets apart from these files. One with a placeholder can be any key. */
   keys: readonly string[]
-  /** The program of its post-renderer, and the arguments. */
-  postRenderer?: readonly string[]
 }

@@ -147,7 +147,11 @@ export const YAML_TOOLS: readonly UnevaluatedTool[] = [
     fileName: YAML_FILE,
     words: /apiVersion: *["']?skaffold\//,
     bases: ['folder', 'root'],
-    listReleases: text => listReleasesIn(text, SKAFFOLD),
+    // Further flags for Helm, and the patches of a profile, can set any value.
+    listReleases: text =>
+      listReleasesIn(text, SKAFFOLD).map(release =>
+        /--set|--values|path: *\S*\/helm\//.test(text) ? { ...release, text, keys: [PLACEHOLDER] } : release,
+      ),
   },
   {
     name: 'Fleet',

@@ -1,7 +1,7 @@
 /** Recognizes deployers: the Flux, Argo CD and Kyverno objects that make a controller apply more objects. */
 import { isProgramFileName, isTerraformModuleFile, isTerragruntFile, toTypedPath } from '../../base/file-names.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
-import { HELM_IN_YAML } from '../../installers/other-tools/pipelines.ts'
+import { HELM_IN_YAML } from '../../installers/commands/yaml-code.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
 import { readScriptVariables } from '../../installers/terraform/outside-variables.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -83,9 +83,9 @@ export function hasUnknownGitOpsKind(object: KubernetesObject): boolean {
 }
 
 const COMMAND_FILE =
-  /(?:\.(?:sh|bash|mk|ps1|cmd|bat)|[Mm]akefile|package\.json|gitlab-ci\.ya?ml|\.github\/workflows\/[^/]*)$/
+  /(?:\.(?:sh|bash|zsh|fish|just|mk|ps1|cmd|bat)|[Mm]akefile|[Jj]ustfile|package\.json|gitlab-ci\.ya?ml|\.github\/workflows\/[^/]*)$/
 
-const HELM_COMMAND = /helm(?:.|(?<=[\\`^])\r?\n){0,500}?\b(?:install|upgrade)\b/i
+const HELM_COMMAND = /helm(?:.|(?<=[\\`^])\r?\n){0,500}?\b(?:install|upgrade|template|apply)\b/i
 
 /** Whether a file is a helmfile, a file of Terraform with a release, an object or a local call, or a script or job that may have `helm install` or `helm upgrade`. */
 export const mayInstallCharts = (file: { path: string; text(): string }): boolean =>

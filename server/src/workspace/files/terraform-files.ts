@@ -22,6 +22,7 @@ export function withoutUnusedTerraform(files: readonly SourceFile[]): SourceFile
     file =>
       !isTerraformFile(file.path) ||
       ADMIN_NAME.test(file.text()) ||
+      /helm (?:install|upgrade|template) /.test(file.text()) ||
       (isTerraformVariablesFile(file.path) ? isUsedVariablesFile(file) : usedFiles.has(file)),
   )
 }

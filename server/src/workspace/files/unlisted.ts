@@ -15,7 +15,7 @@ export const createUnlistedGap = (unlisted: UnlistedKind, kinds: readonly string
   id: `unlisted ${unlisted.context} ${unlisted.plural}`,
   reason: describeUnlisted([unlisted]).reason,
   cause: { type: 'unlisted', ...unlisted },
-  scope: { kinds, namespaces: { type: 'all', ...(outside !== undefined && { except: outside }) } },
+  scope: { kinds, namespaces: { type: 'all', ...(outside !== undefined && { except: [outside] }) } },
 })
 
 export const listUnlistedKinds = (gaps: readonly Gap[]): UnlistedKind[] =>

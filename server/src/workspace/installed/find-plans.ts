@@ -8,10 +8,12 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { concatTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { destinationOf } from '../../cluster/gap.ts'
+import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import { INSTALLER_READERS } from '../../installers/index.ts'
 import type { ChartReference, DeclaredResource, InstalledRelease, InstallPlan } from '../../installers/plan.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
+import { listAccessReaders } from '../charts/policy-lines.ts'
 import { withUnknownWords } from '../charts/template-words.ts'
 import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
@@ -126,6 +128,10 @@ function* readPlans(
     root: repository,
     join: joinPath,
     isForTest: (path: string) => isSamplePath(path, settings),
+    canDecideAccess(folder: string, keys: readonly string[]) {
+      const chart = charts.at(folder)
+      return chart !== undefined && listAccessReaders(keys, buildCallGraph(chart.loaded)).length > 0
+    },
     hclParser: settings.hclParser,
   }
   const plans = yield* concatTask(INSTALLER_READERS, read => flatMapTask(read(view), plan => [plan]))

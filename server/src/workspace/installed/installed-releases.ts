@@ -96,11 +96,16 @@ export const identifyPlan = ({
   inputs,
   releases,
   isPublished,
+  tool,
   assumptions = [],
 }: InstallPlan): PlanIdentity => ({
   name,
   omitsArguments: assumptions.length > 0 && !isTerraformFile(file.path),
   isPublished,
+  isWhole: tool === 'helm' && releases.every(({ conditions, chart }) => !conditions && chart.type !== 'unknown'),
+  conditions: new Map(
+    releases.flatMap(({ name, namespace, conditions }) => (conditions ? [[`${namespace}/${name}`, conditions]] : [])),
+  ),
   alternatives,
   usedPaths: new Set([
     file.path,
@@ -159,7 +164,7 @@ export function* buildPlan(releases: readonly ResolvedRelease[], context: PlanCo
     ),
     gaps: [
       ...plan.unread.map(toUnreadGap),
-      ...[...listSelections(plan), ...(plan.circumstances ?? [])].map(toGapForDiff),
+      ...[...listSelections(plan), ...listConditions(releases), ...(plan.circumstances ?? [])].map(toGapForDiff),
       ...builds.flatMap(({ gaps }) => gaps),
     ],
     releases: listReleases(builds),
@@ -239,6 +244,11 @@ function listSelections({ name, alternatives = name, calls = [] }: InstallPlan):
   const suffixes = name.slice(alternatives.length).match(/[\w-]+/g) ?? []
   return suffixes.some(suffix => words.has(suffix)) ? [`the call that selects ${fileNameOfPath(name)}`] : []
 }
+
+const listConditions = (releases: readonly ResolvedRelease[]): string[] =>
+  releases.flatMap(({ release, chart, key }) =>
+    release.conditions && chart ? `the condition around release ${key}` : [],
+  )
 
 const toGapForDiff = (reason: string): Gap => ({
   id: reason,

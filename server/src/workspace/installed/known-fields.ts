@@ -137,9 +137,15 @@ function mayPatchOwnSync(instance: KubernetesObject): boolean {
   return patches.some(patch => /^$|Kustomization|Repository|Bucket|\W/.test(structAt(patch, 'target').text('kind')))
 }
 
+/** Argo CD's settings for when it syncs. A misplaced one changes no object, unless it has the labels of a namespace. */
+const SYNC_SETTING = /(?:^|\.)(?:syncPolicy|automated|prune|selfHeal|retry|syncOptions)$/
+
 /** Like `describeUnknownKustomizationFields`, for an object of Flux or Argo CD. */
 export function describeUnknownDeployerFields(object: KubernetesObject): string | undefined {
   const known = findKnownFields(object)
   const spec = nodeToValue(nodeAt(object.root, ['spec']))
-  return known && describeSetFields(listUnknownFields(spec, [...known, ...listLimitingFields(object)]))
+  const unknown = known ? listUnknownFields(spec, [...known, ...listLimitingFields(object)]) : []
+  return describeSetFields(
+    unknown.filter(({ path, value }) => !SYNC_SETTING.test(path) || JSON.stringify(value).includes('"labels"')),
+  )
 }

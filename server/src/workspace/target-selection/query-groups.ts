@@ -11,7 +11,7 @@ import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { identifyInCluster, type ListDefinitions, listAllDefinitions, listDefinitions } from '../targets/conflicts.ts'
 import { type Groups, groupTargets } from '../targets/group.ts'
-import { appliedObjects, isEntryPoint, type Target } from '../targets/target.ts'
+import { appliedObjects, isEntryPoint, isPartOfTarget, type Target } from '../targets/target.ts'
 import { isAssumedNamespace } from './contents.ts'
 import { findMatches } from './participants.ts'
 import {
@@ -46,8 +46,9 @@ export function* groupForQuery(
 ): Task<Groups<Target>> {
   const isDefinedIn = (target: Target) =>
     query.participants.some(participant => definesParticipant(target, participant))
+  const isPart = (target: Target) => [...chosen, ...additions].some(whole => isPartOfTarget(target, whole))
   const isInstallation = (target: Target) =>
-    target.source !== 'files' && (isPicked || (!isAboutEverything(query) && isDefinedIn(target)))
+    target.source !== 'files' && (isPicked || (!isAboutEverything(query) && isDefinedIn(target) && !isPart(target)))
   const alone = new Set(chosen.filter(target => isEntryPoint(target) || isInstallation(target)))
   // Other files only join an entry point that has a participant, because they could be for any cluster.
   const joinable = [

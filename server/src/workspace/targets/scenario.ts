@@ -22,6 +22,8 @@ export type Guess =
   | { type: 'add'; added: TargetId }
   /** With `root`, only the Flux roots in that folder are left out. */
   | { type: 'omit'; target: string; root?: string | undefined }
+  /** A script does not enter a branch, and so installs none of its releases. */
+  | { type: 'skip'; target: string; condition: string }
 
 export type TargetId = { source: Exclude<Target['source'], 'chart'>; path: string } | ReleaseId
 

@@ -102,7 +102,18 @@ function* applyGuess<T>(context: QueryContext<T>, cluster: JoinedTargets, guess:
       return (yield* findTarget(context, guess.added)).reduce((sum, added) => addTarget(snapshot, sum, added), cluster)
     case 'omit':
       return yield* replace(guess.target, target => completedTask(withoutRoot(target, guess.root)))
+    case 'skip':
+      return yield* replace(guess.target, target => {
+        const resources = target.resources.filter(each => !listConditionsOf(each, target).includes(guess.condition))
+        return completedTask([{ ...target, resources }])
+      })
   }
+}
+
+/** Lists the branches of an installer that a resource needs. */
+export function listConditionsOf({ object }: Resource, { plan }: Target): readonly string[] {
+  const release = installedChartOf(object)?.release
+  return plan?.conditions?.get(`${release?.namespace}/${release?.name}`) ?? []
 }
 
 function withoutRoot(target: Target, root: string | undefined): Target[] {

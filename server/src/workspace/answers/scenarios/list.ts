@@ -16,6 +16,7 @@ import { guessLoneTargets } from './lone-targets.ts'
 import { guessNamedToggles } from './named-toggles.ts'
 import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets } from './omitted-targets.ts'
+import { guessSkippedReleases } from './optional-releases.ts'
 import { guessOtherCharts } from './other-charts.ts'
 import { effectsOf, runTrials, type Trial, type TriedScenario } from './trials.ts'
 import { guessValuesFiles } from './values-files.ts'
@@ -28,15 +29,16 @@ function listScenarios<T>({ snapshot, query, options }: QueryContext<T>): readon
   if (query.type === 'mount' || query.isInstallationKnown) return []
   // A pasted denial can still come from a target that was left out.
   if (query.isObserved) return [guessOmittedTargets]
-  // To pick a target says nothing about the APIs of its cluster.
+  // To pick a target says nothing about the APIs of its cluster, or the branches that its script takes.
   if (options.target !== undefined || snapshot.settings.input === 'options')
-    return [guessOmittedTargets, guessAddOnApis]
+    return [guessOmittedTargets, guessAddOnApis, guessSkippedReleases]
   return [
     guessOmittedTargets,
     guessValuesFiles,
     guessValuesSets,
     guessNamedToggles,
     guessAddOnApis,
+    guessSkippedReleases,
     guessPlacements,
     guessNeighbors,
     guessLoneTargets,

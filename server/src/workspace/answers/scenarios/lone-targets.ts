@@ -5,7 +5,7 @@ import { completedTask, type Task } from '../../../base/task.ts'
 import { listDeclaredParticipants } from '../../snapshot/declared-participants.ts'
 import { selectsPodsOf } from '../../target-selection/policies.ts'
 import { isAboutEverything } from '../../target-selection/query.ts'
-import { isPlain, type Target } from '../../targets/target.ts'
+import { isPartOfTarget, isPlain, type Target } from '../../targets/target.ts'
 import { isAboutConnections, type QueryContext, toSelectionQuery } from '../context.ts'
 import type { Row } from '../rows.ts'
 import { identifyTarget } from './build.ts'
@@ -22,7 +22,12 @@ export function guessLoneTargets<T>(context: QueryContext<T>, rows: readonly Row
   const isChangedByOthers = (target: Target, targets: readonly Target[]) =>
     type === 'account' || targets.some(member => member !== target && selectsPodsOf(member, [target]))
   const lone = joined.flatMap(({ targets }) =>
-    targets.filter(target => hasOwnEnd(target) && isChangedByOthers(target, targets)),
+    targets.filter(
+      target =>
+        hasOwnEnd(target) &&
+        isChangedByOthers(target, targets) &&
+        !targets.some(whole => isPartOfTarget(target, whole)),
+    ),
   )
   return completedTask(
     Array.from(new Set(lone), target =>

@@ -1,8 +1,10 @@
 /** A toggle that changes a verdict is only a note, unless a program that no reader evaluates names both the chart and that toggle. */
 
+import { isCodeFileName } from '../../../base/file-names.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import type { NamedText } from '../../../cluster/search-scope.ts'
 import { isChart } from '../../charts/chart-target.ts'
+import { isUnevaluatedProgram, setsValue } from '../../installed/unevaluated-programs.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { listPolicyKinds } from '../../target-selection/contents.ts'
 import { isFinalValue, type QueryContext } from '../context.ts'
@@ -12,10 +14,10 @@ import type { Row } from '../rows.ts'
 import { varyRow } from './build.ts'
 import { extendRowName, type Trial, toTrial } from './trials.ts'
 
-const UNREAD_PROGRAM = /\.(?:[cm]?[jt]s|rb|fish|nu|nix|pl|php|lua|cs|java|kts?)$/
-
 const listPrograms = (snapshot: Snapshot): NamedText[] =>
-  listPassedTexts(snapshot, ({ path }) => UNREAD_PROGRAM.test(path)).filter(({ text }) => /helm/i.test(text()))
+  listPassedTexts(snapshot, ({ path }) => isCodeFileName(path)).filter(({ name, text }) =>
+    isUnevaluatedProgram(name, text()),
+  )
 
 export function* guessNamedToggles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   const { snapshot, query } = context
@@ -39,14 +41,4 @@ export function* guessNamedToggles<T>(context: QueryContext<T>, rows: readonly R
       })
     })
   })
-}
-
-/** Matches a.b.c=true, and an object such as { b: { c: true } }, outside of comments. */
-function setsValue(text: string, argument: string): boolean {
-  const [path = '', value] = argument.split('=')
-  const [key, parent] = path.split('.').reverse()
-  const words: string[] = text.replace(/^\s*(?:#|\/\/).*/gm, '').match(/[\w-]+/g) ?? []
-  return words.some(
-    (word, i) => word === key && words[i + 1] === value && (parent === undefined || words.lastIndexOf(parent, i) >= 0),
-  )
 }

@@ -1,25 +1,24 @@
-/** The fallback for pipelines and programs without a reader, such as those of Jenkins, Azure Pipelines and CircleCI. */
+/** Finds shell code in the YAML of tools without a reader, such as Azure Pipelines, CircleCI, Task and Ansible. */
 
-import { isProgramFileName } from '../../base/file-names.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { listMappings } from '../../yaml/walk.ts'
-import { blankCommentLines, describeWithDefinitions } from '../unevaluated-text.ts'
-import { listHelmCommands } from './command-lines.ts'
-import { type CommandLine, listCommandLines } from './program-strings.ts'
-import type { UnevaluatedTool, WrittenRelease } from './tool.ts'
+import { blankCommentLines } from '../unevaluated-text.ts'
+import type { CodePiece } from './program-strings.ts'
+import { HELM_COMMAND } from './programs.ts'
 
-const CREATES_CLUSTER = /\b(?:kind\W{1,4}create\W{1,4}cluster|k3d\W{1,4}cluster\W{1,4}create|minikube\W{1,4}start)\b/
+export const CREATES_CLUSTER =
+  /\b(?:kind\W{1,4}create\W{1,4}cluster|k3d\W{1,4}cluster\W{1,4}create|minikube\W{1,4}start)\b/
 
 /** Many manifests have the word Helm in a label, and are not worth parsing. */
 export const HELM_IN_YAML =
-  /helm\w{0,9}[)}"',]*[\s\\]+(?:-.{0,200}?[\s\\]+|secrets )?["']?(?:install|upgrade)\b|HelmDeploy@|[-_]helm[-_]chart:/i
+  /helm\w{0,9}[)}"',]*[\s\\]+(?:-.{0,200}?[\s\\]+|secrets )?["']?(?:install|upgrade)\b|helm template .{0,500}\| *kubectl|\bhelm["']?\s+(?:args:\s+)?[-[] ?["']?(?:install|upgrade)|HelmDeploy@|[-_]helm[-_]chart:/i
 
-/** The fields in which CI systems and task runners have shell code. */
-const CODE_FIELD =
-  /^(?:\w*script|run|commands?|cmds?|args|bash|sh|(?:ansible\.builtin\.)?shell|pwsh|powershell|inline)$/i
+/** The fields that have text for people. Any other field can have code. */
+const PROSE_FIELD =
+  /name$|title|desc|summary|message|msg|placeholder|help|usage|example|note|comment|readme|doc|text|body|label|prompt|answer|annotations|^(?:it|value|data|default|content)$/i
 
 type ReadInput = (...names: string[]) => string
 
@@ -31,7 +30,7 @@ const toFlags = (flag: string, lines: string): string =>
     .map(line => toFlag(flag, line.trim()))
     .join(' ')
 
-/** The steps that stand for a helm command: the task of Azure Pipelines, and the commands of CircleCI's orb. */
+/** The steps that stand for a helm command: the task of Azure Pipelines, the commands of CircleCI's orb, and actions. */
 const HELM_STEPS: readonly {
   findInputs(step: MappingNode): Node | undefined
   toArguments(read: ReadInput): string[]
@@ -60,6 +59,23 @@ const HELM_STEPS: readonly {
       toFlag('--set', read('values_to_override', 'values-to-override')),
     ],
   },
+  {
+    // Any action of GitHub that gets a chart and values. Each has its own syntax for these.
+    findInputs(step) {
+      const inputs = deref(fieldOf(step, 'with')?.value)
+      const keys = inputs?.type === 'mapping' ? fieldsOf(inputs).all.map(({ key }) => key) : []
+      return /helm|bake/i.test(readField(step, 'uses')) && keys.some(key => /value|override/i.test(key))
+        ? inputs
+        : undefined
+    },
+    toArguments: read => [
+      'upgrade',
+      read('release', 'releaseName', 'release-name', 'name') || '$RELEASE',
+      read('chart', 'helmChart', 'chart-path', 'chart_path') || '--help',
+      toFlag('-n', read('namespace')),
+      `--${PLACEHOLDER}`,
+    ],
+  },
 ]
 
 function readField(node: Node, key: string): string {
@@ -69,77 +85,50 @@ function readField(node: Node, key: string): string {
 }
 
 /** The parser would take an expression such as ${{ parameters.a }} for a template, and drop its text. */
-const hideTemplates = (text: string): string => text.replace(/(?<=\$)\{\{([^{}]*)\}\}/g, '(($1))')
+const hideTemplates = (text: string): string => text.replace(/\{\{([^{}]*)\}\}/g, '\ue015($1)\ue015')
 
-const restoreTemplates = (text: string): string => text.replace(/(?<=\$)\(\(([^()]*)\)\)/g, '{{$1}}')
+const restoreTemplates = (text: string): string => text.replace(/\ue015\(([^\ue015]*)\)\ue015/g, '{{$1}}')
 
 /** A list has either one command in each item, or the words of one command. */
-function listCodeOfField(value: Node): CommandLine[] {
+function listCodeOfField(value: Node, isForHelm: boolean): CodePiece[] {
   const node = deref(value)
   const items = node?.type === 'sequence' ? node.items.map(item => deref(item.value)) : [node]
   const lines = items.flatMap(item =>
     item?.type === 'scalar' ? { code: restoreTemplates(item.text), span: item } : [],
   )
-  return lines[0]?.code === 'helm' ? [{ code: lines.map(({ code }) => code).join(' '), span: value }] : lines
+  const words = [
+    ...(isForHelm && /^(?:install|upgrade)$/.test(lines[0]?.code ?? '') ? ['helm'] : []),
+    ...lines.map(({ code }) => code),
+  ]
+  return words[0] === 'helm' ? [{ code: words.join(' '), span: value }] : lines
 }
 
-function listCodeOfMapping(mapping: MappingNode): CommandLine[] {
+export function listCodeOfMapping(mapping: MappingNode): CodePiece[] {
   const ofSteps = HELM_STEPS.flatMap(({ findInputs, toArguments }) => {
     const inputs = findInputs(mapping)
     if (!inputs) return []
     const words = toArguments((...names) => names.map(name => readField(inputs, name)).find(Boolean) ?? '')
     return { code: ['helm', ...words].join(' ').replaceAll('\n', ' '), span: mapping }
   })
-  const fields = fieldsOf(mapping).all.filter(({ key }) => CODE_FIELD.test(key))
-  return [...ofSteps, ...fields.flatMap(({ value }) => listCodeOfField(value))]
+  const fields = fieldsOf(mapping).all.filter(({ key }) => !PROSE_FIELD.test(key))
+  const isForHelm = ['name', 'image'].some(key => readField(mapping, key).includes('helm'))
+  return [...ofSteps, ...fields.flatMap(({ value }) => listCodeOfField(value, isForHelm))].filter(({ code }) =>
+    HELM_COMMAND.test(code),
+  )
 }
 
 const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.end <= outer.end
 
-function listCodeOfYaml(text: string): CommandLine[] {
+export function listCodeOfYaml(text: string): CodePiece[] {
   return parseStream(hideTemplates(text)).documents.flatMap(({ document, offset }) => {
     const mappings = listMappings(document.root)
     const testJobs = (CREATES_CLUSTER.test(document.text) ? mappings : [])
-      .flatMap(mapping => fieldsOf(mapping).all.filter(({ key }) => key === 'steps' || CODE_FIELD.test(key)))
+      .flatMap(mapping => fieldsOf(mapping).all.filter(({ key }) => /^(?:steps|cmds|commands|script)$/.test(key)))
       .map(({ value }) => value)
       .filter(({ start, end }) => CREATES_CLUSTER.test(blankCommentLines(document.text.slice(start, end))))
     return mappings
       .flatMap(listCodeOfMapping)
-      .filter(({ code, span }) => /helm/i.test(code) && !testJobs.some(job => contains(job, span)))
+      .filter(({ code, span }) => !CREATES_CLUSTER.test(code) && !testJobs.some(job => contains(job, span)))
       .map(({ code, span }) => ({ code, span: { start: offset + span.start, end: offset + span.end } }))
   })
 }
-
-/** Of a Jenkinsfile, only the stage that creates a cluster is a test, because a later stage can deploy. */
-function listCodeOfProgram(text: string): CommandLine[] {
-  const stages = text.split(/(?=\bstage ?\()/)
-  const isTest = (stage: string) => CREATES_CLUSTER.test(blankCommentLines(stage))
-  return listCommandLines(stages.map(stage => (isTest(stage) ? stage.replace(/helm/gi, '____') : stage)).join(''))
-}
-
-const listReleasesOfCode = (lines: readonly CommandLine[]): WrittenRelease[] =>
-  lines.flatMap(({ code, span }) => listHelmCommands(code).map(command => ({ ...command, span })))
-
-const FALLBACK = {
-  bases: ['folder', 'root'],
-  isFallback: true,
-  // The text of a variable is in a command's text, but that of another expression is not.
-  describe: (texts, fileText) => (texts.some(hasPlaceholder) ? fileText : describeWithDefinitions(texts, fileText)),
-} satisfies Partial<UnevaluatedTool>
-
-export const PIPELINE_TOOLS: readonly UnevaluatedTool[] = [
-  {
-    ...FALLBACK,
-    name: 'a helm command',
-    fileName: { test: isProgramFileName },
-    words: /helm/i,
-    listReleases: text => listReleasesOfCode(listCodeOfProgram(text)),
-  },
-  {
-    ...FALLBACK,
-    name: 'a helm command',
-    fileName: /\.ya?ml$/,
-    words: HELM_IN_YAML,
-    listReleases: text => listReleasesOfCode(listCodeOfYaml(text)),
-  },
-]

@@ -1,23 +1,28 @@
-/** Finds the command lines that Groovy or Python builds from strings and lists. Each other expression is a placeholder. */
+/** Finds the command lines that a language such as Groovy, Python or JavaScript builds from strings and lists. Each other expression is a placeholder. */
 
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
+import { HELM_COMMAND } from './programs.ts'
 
 const TOKEN =
-  /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|[frb]{0,2}(?:"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)|"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?)|[\w.]+|\n|[^\s\\]/g
-const STRING = /^[frb]{0,2}("""|'''|"|')([\s\S]*?)\1$/
+  /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|[frb]{0,2}(?:"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)|`(?:[^`\\]|\\[\s\S])+`(?<!\s`)|"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?)|[\w.]+|\n|[^\s\\]/g
+const STRING = /^[frb]{0,2}("""|'''|"|'|`)([\s\S]*?)\1$/
 /** The fields of f-strings, of format() and of the operator %. */
-const FIELD = /(?<![$])\{[\w.[\]"']*\}|%(?:\(\w+\))?[sd]/g
-const MESSAGE = /^(?:echo|print|println|error|(?:\w+\.)+(?:debug|info|warn|warning|error))$/
+const FIELD = /(?<![$])#?\{[\w.[\]"']*\}|%(?:\(\w+\))?[sd]/g
+const MESSAGE = /echo|print|puts|log|debug|info|warn|error|exception|exit|fail|help|description|message/i
 
 interface Token {
   text: string
   start: number
 }
 
-export interface CommandLine {
+export interface CodePiece {
   code: string
   span: Span
+  /** True if it was a list of arguments. */
+  isList?: boolean
+  /** Tells apart the pieces that may not run together. */
+  condition?: string | undefined
 }
 
 function readString(token: string): string | undefined {
@@ -25,8 +30,10 @@ function readString(token: string): string | undefined {
   return content
     ?.replace(/\\+\r?\n/g, ' ')
     .replace(/\\(["'$])/g, '$1')
-    .replace(FIELD, PLACEHOLDER)
+    .replace(FIELD, field => toVariable(field.replace(/^#?\{|\}$/g, '')))
 }
+
+const toVariable = (name: string): string => (/^[A-Za-z_]\w*$/.test(name) ? `\${${name}}` : PLACEHOLDER)
 
 const isOneOf = (token: Token | undefined, characters: string): boolean =>
   token?.text.length === 1 && characters.includes(token.text)
@@ -55,17 +62,19 @@ function readExpression(tokens: readonly Token[], start: number, isInBrackets: b
   let at = start
   for (; at < tokens.length && !endsExpression(tokens, at, isInBrackets); at++) {
     const { text = '' } = tokens[at] ?? {}
+    // As in spawn('helm', ['upgrade']).
+    if (text === '[' && code === 'helm ') continue
     if (text === '(' || text === '[') at = skipBrackets(tokens, at)
     if (text === ',') code += ' '
-    else if (!/^(?:[+\n(]|\.(?:split|trim|strip|stripIndent|execute|format))$/.test(text))
-      code += readString(text) ?? PLACEHOLDER
+    else if (!/^(?:[+\n($]|\.(?:split|trim|strip|stripIndent|execute|format))$/.test(text))
+      code += readString(text) ?? (isOneOf(tokens[at + 1], '([') ? PLACEHOLDER : toVariable(text))
   }
   return { code, end: at }
 }
 
 /** Later code can append flags to a variable, or to a list. */
 function canGrow(before: readonly Token[], [closing, next]: readonly Token[]): boolean {
-  const previous = before.filter(token => !isOneOf(token, '[\n'))
+  const previous = before.filter(token => !isOneOf(token, '[\n@'))
   const value = previous.length - (isOneOf(previous.at(-1), '(') ? 2 : 1)
   const isAssigned = isOneOf(previous[value], '=') && !isOneOf(previous[value - 2], '(,')
   return isAssigned || (isOneOf(closing, ']') && isOneOf(next, '+'))
@@ -74,28 +83,32 @@ function canGrow(before: readonly Token[], [closing, next]: readonly Token[]): b
 /** A docstring or a message runs nothing. */
 function isProse(token: Token, before: readonly Token[], isInBrackets: boolean): boolean {
   const isDocstring = /^r?(?:"""|''')/.test(token.text) && !isInBrackets && (before.at(-1)?.text ?? '\n') === '\n'
-  return isDocstring || MESSAGE.test(before.findLast(({ text }) => text !== '(')?.text ?? '')
+  return isDocstring || MESSAGE.test(before.findLast(({ text }) => !'(='.includes(text))?.text ?? '')
 }
 
-export function listCommandLines(program: string): CommandLine[] {
+/** Without `hasVariables`, no later code can append to a string. */
+export function listCommandLines(program: string, hasVariables: boolean): CodePiece[] {
   const tokens = Array.from(program.matchAll(TOKEN), ({ 0: text, index: start }) => ({ text, start })).filter(
     ({ text }) => !/^(?:#|\/[/*])/.test(text),
   )
-  const lines: CommandLine[] = []
+  const lines: CodePiece[] = []
   const brackets: string[] = []
   let resumeAt = 0
   for (const [at, token] of tokens.entries()) {
     if (isOneOf(token, '([{')) brackets.push(token.text)
     if (isOneOf(token, ')]}')) brackets.pop()
-    if (at < resumeAt || !/helm/i.test(token.text) || !STRING.test(token.text)) continue
+    if (at < resumeAt || !/helm|^.(?:install|upgrade).$/i.test(token.text) || !STRING.test(token.text)) continue
     const before = tokens.slice(Math.max(at - 6, 0), at)
+    // As in [HELM, "upgrade"] and run_helm("upgrade").
+    const isList = !/helm/i.test(token.text)
+    if (isList && !before.some(({ text }) => /helm/i.test(text))) continue
     const isInBrackets = (brackets.at(-1) ?? '{') !== '{'
     if (isProse(token, before, isInBrackets)) continue
     const { code, end } = readExpression(tokens, at, isInBrackets)
-    const suffix = canGrow(before, tokens.slice(end, end + 2)) ? ` ${PLACEHOLDER}` : ''
+    const suffix = hasVariables && canGrow(before, tokens.slice(end, end + 2)) ? ` --${PLACEHOLDER}` : ''
     const span = { start: token.start, end: tokens[end]?.start ?? program.length }
-    lines.push({ code: code.trimEnd() + suffix, span })
+    lines.push({ code: (isList ? 'helm ' : '') + code.trimEnd() + suffix, span, isList })
     resumeAt = end
   }
-  return lines
+  return lines.filter(({ code }) => HELM_COMMAND.test(code))
 }

@@ -1,0 +1,38 @@
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { isCodeFileName } from '../../../base/file-names.ts'
+import { mapVersions, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import { resolvePath } from '../../../workspace/files/paths.ts'
+import { findChangedKey, isUnevaluatedProgram } from '../../../workspace/installed/unevaluated-programs.ts'
+import { isSamplePath } from '../../../workspace/project/test-data.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
+import { findChangedFiles } from './changed-files.ts'
+
+export interface UnreadChange {
+  uri: string
+  /** Completes the phrase "FILE, which ...", for example "is ignored by .whichrule.yaml". */
+  reason: string
+  /** True if it only matters if an installer tries to read it. */
+  isOnlyForInstallers?: boolean | undefined
+  /** The texts of a program, which only matters if it sets a value for a chart. A version without it has an empty one. */
+  code?: Versions<string> | undefined
+}
+
+/** Of the changed programs, also those in the snapshots, keeps those that may set another value for a role or policy. */
+export function withDecidingPrograms(changes: readonly UnreadChange[], snapshots: Versions<Snapshot>): UnreadChange[] {
+  const { project, settings } = snapshots.after
+  const loaded = VERSIONS.flatMap(version => findChangedFiles(snapshots, version))
+    .filter(({ path }) => isCodeFileName(path))
+    .map(({ uri }) => ({ uri, code: mapVersions(version => snapshots[version].files.get(uri)?.text() ?? '') }))
+  const programs = distinctBy(
+    [...changes, ...loaded].flatMap(({ uri, code }) => (code ? { uri, code } : [])),
+    ({ uri }) => uri,
+  )
+  const deciding = programs.flatMap(({ uri, code }) => {
+    const path = resolvePath(uri)
+    if (isSamplePath(path, settings) || settings.isIgnored?.(uri)) return []
+    const isUnevaluated = VERSIONS.some(version => isUnevaluatedProgram(path, code[version]))
+    const key = isUnevaluated ? findChangedKey(code, project().charts) : undefined
+    return key === undefined ? [] : { uri, reason: `may set ${key} and is not evaluated` }
+  })
+  return [...changes.filter(({ code }) => !code), ...deciding]
+}

@@ -1,0 +1,74 @@
+/** Finds the variables that a caller passes to a script, to make or to a child pipeline. */
+
+import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
+import type { InstallerFiles } from '../plan.ts'
+import { isMakefile, MAKE, mayHaveCommands, mentionsScript } from './callers.ts'
+import { toSuffix } from './release.ts'
+import type { Symbols } from './symbols.ts'
+import { CREATES_CLUSTER } from './yaml-code.ts'
+
+/** A line that runs a script or make, with the variables that it passes. One with an unknown value is undefined. */
+export interface Caller {
+  words: readonly string[]
+  variables: ReadonlyMap<string, string | undefined>
+}
+
+const WORD = /(?:"[^"]*"|'[^']*'|\$\{\{[^{}]*\}\}|\$\([^()]*\)|[^\s;&|])+|[;&|]/g
+
+/** Returns the commands that pass variables in a file, unless it or the rule around them is for a test. */
+function listPassingCommands(file: ChartFile, callee: ChartFile, { isForTest }: InstallerFiles): Caller[] {
+  if (!mentionsScript(file.text(), callee)) return []
+  const parts = isMakefile(file) ? file.text().split(/^(?=[\w%/.-]+ *:(?!=))/m) : [file.text()]
+  return parts
+    .filter(part => !CREATES_CLUSTER.test(part) && !isForTest?.(`${file.path}@${/^[\w-]+(?=:)/.exec(part)?.[0] ?? ''}`))
+    .flatMap(part => part.replace(/\\\r?\n/g, ' ').split('\n'))
+    .filter(line => !/^\s*#|\b(?:echo|printf)\b|##/.test(line) && mentionsScript(line, callee))
+    .flatMap(line => (line.match(WORD) ?? []).join('\0').split(/\0[;&|]\0/))
+    .flatMap(command => {
+      const words = command.split('\0')
+      const at = words.findIndex(word =>
+        isMakefile(callee) ? MAKE.test(`${word} `) : word.includes(fileNameOfPath(callee.path)),
+      )
+      if (at < 0) return []
+      const passed = isMakefile(callee) ? words.slice(at) : words.slice(0, at)
+      const variables = passed.flatMap(word => {
+        const [, name, value = ''] = /^@?(\w+)=(.*)$/.exec(word.replace(/["']/g, '')) ?? []
+        return name && !value.includes(name) ? [[name, /[$`{]/.test(value) ? undefined : value] as const] : []
+      })
+      return variables.length > 0 ? { words, variables: new Map(variables) } : []
+    })
+}
+
+export const listCallers = memoizeByObject((files: InstallerFiles) =>
+  memoize((callee: ChartFile): Caller[] =>
+    files.files
+      .filter(file => !file.unreadReason && (file === callee ? isMakefile(file) : mayHaveCommands(file)))
+      .filter(file => !isMakefile(callee) || file === callee || mayRunMakeIn(file, folderOfPath(callee.path), files))
+      .flatMap(file => listPassingCommands(file, callee, files)),
+  ),
+)
+
+/** Another Makefile runs its own targets, unless it names the folder. */
+const mayRunMakeIn = (file: ChartFile, folder: string, { root }: InstallerFiles): boolean =>
+  folder.length <= root.length ? !isMakefile(file) : file.text().includes(fileNameOfPath(folder))
+
+/** What follows an equals sign can be a secret in --set. */
+const nameAfter = (value: string): string =>
+  (!value.includes('=') && /\w+(?:-\w+)*$/.exec(toSuffix(value))?.[0]) || 'called'
+
+/** Each caller is a way to run the job, and so is a call by hand. They are only told apart if a name, a path or a flag needs that. */
+export function readPassed(callers: readonly Caller[], symbols: Symbols): [name: string, value: string][] {
+  const chosen = symbols.chosen('caller')
+  if (chosen !== undefined)
+    return Array.from(callers[Number(chosen)]?.variables ?? [], ([name, value]) => [
+      name,
+      value ?? symbols.variable(name),
+    ])
+  return [...new Set(callers.flatMap(({ variables }) => [...variables.keys()]))].map(name => {
+    const suffixes = [...callers.map(({ variables }) => nameAfter(variables.get(name) ?? '')), 'default']
+    const options = suffixes.map((suffix, at) => ({ suffix, choices: { caller: `${at}` } }))
+    return [name, symbols.create({ key: `$${name}`, title: `$${name}`, branches: [], split: { options } })]
+  })
+}

@@ -1,0 +1,55 @@
+/** A program can install a chart through a library, as with Pulumi or CDK. Only its words tell what it sets. */
+
+import { isCodeFileName, isProgramFileName } from '../../base/file-names.ts'
+import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
+import { listCodePieces } from '../../installers/commands/code-pieces.ts'
+import { parseJobFile } from '../../installers/commands/job-yaml.ts'
+import { CREATES_CLUSTER } from '../../installers/commands/yaml-code.ts'
+import { listKeysOfValues } from '../../installers/other-tools/keys.ts'
+import { blankCommentLines } from '../../installers/unevaluated-text.ts'
+import { findMentionedCharts } from '../../installers/unread-releases.ts'
+import { mapVersions, otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
+import type { Charts } from '../charts/find-charts.ts'
+import { listAccessReaders } from '../charts/policy-lines.ts'
+
+/** A program that creates a cluster is a test. One whose helm commands are read is an installer. */
+export const isUnevaluatedProgram = (path: string, text: string): boolean =>
+  isCodeFileName(path) &&
+  /helm/i.test(text) &&
+  !CREATES_CLUSTER.test(text) &&
+  !(isProgramFileName(path) && listCodePieces(text, path).length > 0)
+
+const listWords = (text: string): string[] => blankCommentLines(text).match(/[\w-]+/g) ?? []
+
+/** Matches a.b.c=true, and an object such as { b: { c: True } }. */
+export function setsValue(text: string, argument: string): boolean {
+  const [path = '', value] = argument.split('=')
+  const [key, parent] = path.split('.').reverse()
+  const words = listWords(text)
+  return words.some(
+    (word, i) =>
+      word === key &&
+      words[i + 1]?.toLowerCase() === value?.toLowerCase() &&
+      (parent === undefined || words.lastIndexOf(parent, i) >= 0),
+  )
+}
+
+/** Finds a key that a changed line names, and that a role or policy reads in a chart whose folder the program names. */
+export function findChangedKey(texts: Versions<string>, charts: Charts): string | undefined {
+  const code = mapVersions(version => blankCommentLines(texts[version]))
+  const lines = mapVersions(version => new Set(code[version].split('\n').map(line => line.trim())))
+  const changedLines = VERSIONS.flatMap(version =>
+    [...lines[version]].filter(line => !lines[otherVersion(version)].has(line)),
+  )
+  const text = `${code.before}\n${code.after}`
+  const [words, changedWords] = [new Set(listWords(text)), new Set(changedLines.flatMap(listWords))]
+  const isNamed = (steps: string[]) => changedWords.has(steps.at(-1) ?? '') && steps.every(step => words.has(step))
+  return findMentionedCharts(text, charts.folders)
+    .flatMap(folder => charts.at(folder)?.loaded ?? [])
+    .flatMap(chart => {
+      const values = chart.files.get('values.yaml')
+      return listKeysOfValues(values && parseJobFile(values).root).filter(
+        key => isNamed(key.split('.')) && listAccessReaders([key], buildCallGraph(chart)).length > 0,
+      )
+    })[0]
+}

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest'
+import { format, read } from './read-commands.ts'
+
+const HELM = 'helm upgrade --install web charts/app -n shop'
+const azure = (...steps: string[]) => `steps:\n${steps.map(step => `  - ${step}\n`).join('')}`
+const variable = (name: string) => `$\{${name}}`
+
+test.each([
+  ['Jenkinsfile', `steps { sh '${HELM} --set a.b=1' }`, 'shop/web a.b=1'],
+  ['Jenkinsfile', `sh '${HELM} --wait'`, 'shop/web'],
+  [
+    'Jenkinsfile',
+    `sh """\n  ${HELM} \\\\\n    --set a=${variable('env.A')} -f env/prod.yaml\n"""`,
+    'shop/web env/prod.yaml a=?',
+  ],
+  ['Jenkinsfile.prod', `sh(script: "${HELM} " +\n  "--set a=" + tag, label: 'b')`, 'shop/web a=?'],
+  ['Jenkinsfile', `dir('charts/app') { sh 'helm upgrade web . --set a=1' }`, '?/web a=1'],
+  ['Jenkinsfile', `sh "helm upgrade web ${variable('WORKSPACE')}/charts/app --set a=1"`, '?/web a=1'],
+  [
+    'Jenkinsfile',
+    `stage('a') { sh 'kind create cluster; ${HELM} --set a=1' }\nstage('b') { sh '${HELM} --set b=1' }`,
+    'shop/web b=1',
+  ],
+  ['Jenkinsfile', `sh "${HELM} $FLAGS"`, 'shop/web <$FLAGS>'],
+  ['Jenkinsfile', `sh 'helm template web charts/app -n shop --set a=1 | kubectl apply -f -'`, 'shop/web a=1'],
+  [
+    'deploy.py',
+    `run([\n  "helm", "upgrade", "web", "charts/app",\n  "--set", f"a={tag}",\n], check=True)`,
+    '?/web a=?',
+  ],
+  ['deploy.py', `result = run(["helm", "install", name, "charts/app", "--set", "a=1"])`, '?/? a=1'],
+  ['deploy.py', `run(["helm", "install", "web", "charts/app"] + flags)`, '?/web <an expression>'],
+  [
+    'deploy.py',
+    `command = ["helm", "install", "web", "charts/app"]\ncommand += ["--set", "a=1"]`,
+    '?/web <an expression>',
+  ],
+  ['deploy.mjs', `spawn('helm', ['upgrade', 'web', 'charts/app', '--set', 'a=1'])`, '?/web a=1'],
+  ['justfile', `ns := "shop"\ngo tag:\n  @helm upgrade -i web charts/app -n {{ns}} --set a={{tag}}`, 'shop/web a=?'],
+  [
+    'ci.yml',
+    azure(`script: >\n      ${HELM}\n      --set a=$(tag),b=${variable('{ parameters.b }')}`),
+    'shop/web a=?,b=?',
+  ],
+  ['ci.yml', azure(`bash: sh -c "${HELM} --set a=1" > log 2>&1`), 'shop/web a=1'],
+  ['ci.yml', azure(`run: { command: "${HELM} --set a=<< parameters.a >>" }`), 'shop/web a=?'],
+  [
+    'ci.yml',
+    azure('{ task: HelmDeploy@0, inputs: { command: upgrade, chartPath: charts/app, overrideValues: a=1 } }'),
+    '?/? a=1',
+  ],
+  ['ci.yml', azure('helm/upgrade_helm_chart: { chart: charts/app, values_to_override: a=1 }'), '?/? a=1'],
+  ['.drone.yml', azure(`commands: ["${HELM} --set a=1"]`), 'shop/web a=1'],
+])('reads the helm command in %s: %s', (path, text, release) => expect(format(path, text)).toEqual([release]))
+
+test.each([
+  ['Jenkinsfile', `// sh '${HELM} --set a=1'`],
+  ['Jenkinsfile', `echo '${HELM} --set a=1'`],
+  ['Jenkinsfile', `sh '${HELM} --set a=1 --dry-run'`],
+  ['Jenkinsfile', `sh 'helm template web charts/app --set a=1'`],
+  ['tool.py', `"""\n${HELM} --set a=1\n"""`],
+  ['ci.yml', azure('run: kind create cluster', `run: ${HELM} --set a=1`)],
+  ['issue.yml', `placeholder: ${HELM} --set a=1`],
+])('%s installs nothing: %s', (path, text) => expect(format(path, text)).toEqual([]))
+
+test.each([
+  ['Jenkinsfile', `environment {\n  A = 'VALUE'\n}\nsh "${HELM} --set a=$A"`, true],
+  ['Jenkinsfile', `environment {\n  B = 'VALUE'\n}\nsh "${HELM} --set a=$A"`, false],
+  ['deploy.py', `a = "VALUE"\nrun(f"${HELM} --set a={a}")`, true],
+  ['ci.yml', `variables:\n  - name: a\n    value: VALUE\n${azure(`script: ${HELM} --set a=$(a)`)}`, true],
+])('a diff compares the definitions of the variables in %s: %s', (path, text, isCompared) =>
+  expect(read(path, text)[0]?.calls?.some(call => call.text.includes('VALUE'))).toBe(isCompared),
+)
+
+const EXTRA = 'helm upgrade --install extra charts/app -n shop'
+
+test.each([
+  ['Jenkinsfile', `sh '${HELM}'\nsh '${EXTRA}'`, []],
+  ['Jenkinsfile', `when { branch 'main' }\nsteps {\n  sh '${HELM}'\n  sh '${EXTRA}'\n}`, []],
+  ['Jenkinsfile', `sh '${HELM}'\nif (params.EXTRA) {\n  sh '${EXTRA}'\n}`, ['extra']],
+  ['deploy.py', `if __name__ == "__main__":\n  run("${HELM}")\n  run("${EXTRA}")`, []],
+  ['deploy.py', `if extra:\n  run("${EXTRA}")\nrun("${HELM}")`, ['extra', 'web']],
+  ['a.ps1', `if ($x) { ${EXTRA} }\n${HELM}`, ['extra', 'web']],
+  ['ci.yml', azure(`script: ${HELM}`, `script: ${EXTRA}\n    condition: eq(variables.a, 1)`), ['extra']],
+  ['a.sh', `${HELM} && ${EXTRA}`, []],
+  ['a.sh', `${HELM}\nif [ -n "$A" ]; then ${EXTRA}; fi`, ['extra']],
+])('the optional releases in %s: %s', (path, text, names) =>
+  expect(read(path, text)[0]?.releases.flatMap(({ name, conditions }) => (conditions ? name : []))).toEqual(names),
+)
