@@ -5,6 +5,7 @@ import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { InstalledManifest } from '../../installers/plan.ts'
+import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
@@ -14,7 +15,7 @@ import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
 import { findWrittenSpan } from '../charts/rendered-objects.ts'
 import type { Project } from '../project/project.ts'
-import { type Resource, readObjectName, toResource, withUnknownChange } from '../targets/resource.ts'
+import { type Resource, readObjectName, toResource, withRoot, withUnknownChange } from '../targets/resource.ts'
 import type { Applied } from './application.ts'
 
 const DECIDING_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS, 'CSIDriver', 'Namespace']
@@ -100,7 +101,10 @@ function findScope(object: KubernetesObject): GapScope {
 export function buildManifest(manifest: InstalledManifest, project: Project): Applied {
   const { id, origin, content, unknown } = manifest
   const isFile = 'file' in content
-  const resources = readManifestObjects(manifest, project)
+  // The provider sends an object without a namespace to "default", whatever a request is about.
+  const resources = readManifestObjects(manifest, project)?.map(resource =>
+    withRoot(resource, inDefaultNamespace(resource.object, 'default').root),
+  )
   const files = isFile ? [content.file.path] : []
   if (resources && !unknown) return { resources, gaps: [], files }
   const place = `${project.pathFromConfiguration(origin.file.path)}:${lineAt(lineStartsOf(origin.file.text()), origin.start) + 1}`
