@@ -26,8 +26,8 @@ type Sort = keyof typeof LEAVES
 export const FORMS: Record<Sort, string[]> = {
   n: split(
     '§n + §n ¦ §n - §n ¦ §n * §n ¦ §n / §n ¦ §n % §n ¦ -(§n) ¦ (§n) ¦ §n - §n * §n - §n ¦ (§b ? §n : §b ? §n : §n)',
-    'max(§n, §n) ¦ min(§i...) ¦ tonumber(§s) ¦ length(§s) ¦ length(§l) ¦ length(§m)',
-    'length(§t) ¦ index(§l, §s) ¦ -[§n][0] ¦ §n + { a = §n }.a',
+    'abs(§n) ¦ ceil(§n) ¦ floor(§n) ¦ max(§n, §n) ¦ min(§i...) ¦ tonumber(§s) ¦ length(§s) ¦ length(§l) ¦ length(§m)',
+    'length(§t) ¦ index(§l, §s) ¦ sum(§i) ¦ -[§n][0] ¦ §n + { a = §n }.a',
   ),
   b: split(
     '§b && §b ¦ §b || §b ¦ §b || §b && §b ¦ !(§b) ¦ !true == §b ¦ §n < §n ¦ §n <= §n ¦ §n > §n ¦ §n >= §n ¦ (§a) == (§a)',
@@ -36,23 +36,23 @@ export const FORMS: Record<Sort, string[]> = {
   ),
   s: split(
     '"§q§q" ¦ "x§q§q§q" ¦ (<<EOT\n§h§h§hEOT\n) ¦ (<<-EOT\n§h§h§h  EOT\n) ¦ (<<-EOT\r\n  a\r\n   ${§s}\r\n  EOT\r\n)',
-    'chomp(§s) ¦ format("%s-%v", §p, §p) ¦ format("%d%%%q", §n, §s) ¦ format("%03d", §n)',
+    'chomp(§s) ¦ format("%s-%v", §p, §p) ¦ format("%d%%%q", §n, §s) ¦ format("%[2]s%[1]s", §s, §s) ¦ format("%03d", §n)',
     'format("%s", §s, §s) ¦ format(§s) ¦ format("%v", §a) ¦ indent(2, §s) ¦ join(§s, §l) ¦ join("-", §t, §i) ¦ lower(§s)',
-    'upper(§s) ¦ jsonencode(§a) ¦ tostring(§n) ¦ trimspace(§s) ¦ basename(§s)',
-    'regex("[a-z]+", §s) ¦ replace(§s, §s, §s)',
-    'replace(§s, "/(a)|b*/", "<x>") ¦ substr(§s, §n, §n) ¦ trimprefix(§s, §s) ¦ trimsuffix(§s, §s)',
+    'upper(§s) ¦ title(§s) ¦ jsonencode(§a) ¦ tostring(§n) ¦ trimspace(§s) ¦ base64encode(§s) ¦ basename(§s) ¦ dirname(§s)',
+    'base64decode(base64encode(§s)) ¦ base64decode("/w==") ¦ regex("[a-z]+", §s) ¦ replace(§s, §s, §s) ¦ sha256(§s)',
+    'replace(§s, "/(a)|b*/", "<$1$${1}x$2>") ¦ substr(§s, §n, §n) ¦ trim(§s, §s) ¦ trimprefix(§s, §s) ¦ trimsuffix(§s, §s)',
     'coalesce(§s, §s) ¦ (§b ? §s : §p) ¦ nonsensitive(sensitive(§s)) ¦ yamlencode({ a = §i, b = { c = §b }, d = [] })',
   ),
   l: split(
-    '[§s, §s] ¦ split(§s, §s) ¦ regexall("[a-z]", §s) ¦ coalescelist(§l, §l) ¦ concat(§l, §l)',
-    'flatten([§l, [§t], §s]) ¦ keys(§m) ¦ reverse(§l) ¦ tolist(§l) ¦ tolist(§t) ¦ compact(§l) ¦ sort(§l)',
+    '[§s, §s] ¦ split(§s, §s) ¦ regexall("[a-z]", §s) ¦ regex("(.)(b)?", §s) ¦ coalescelist(§l, §l) ¦ concat(§l, §l)',
+    'flatten([§l, [§t], §s]) ¦ keys(§m) ¦ reverse(§l) ¦ slice(§l, §n, §n) ¦ tolist(§l) ¦ tolist(§t) ¦ compact(§l) ¦ sort(§l)',
     'distinct(§l) ¦ [for x in §l : upper(x) if x != §s] ¦ [for k, v in §m : "${k}=${v}"] ¦ [for k, v in §t : k]',
     '(§b ? §l : §l) ¦ formatlist("%s:%s", §l, §s) ¦ formatlist("%s%s", §l, §i) ¦ [{ a = §s }, { a = §s }][*].a',
   ),
-  i: split('[§n, §n] ¦ range(§n) ¦ range(§n, §n) ¦ [for i, x in §l : i] ¦ distinct(§i)'),
+  i: split('[§n, §n] ¦ range(§n) ¦ range(§n, §n) ¦ range(§n, §n, §n) ¦ [for i, x in §l : i] ¦ distinct(§i)'),
   m: split(
     '{ a = §p, (§s) = §p } ¦ merge(§m, null, §m) ¦ merge([§m, §m]...) ¦ tomap(§m) ¦ zipmap(§l, §i) ¦ (§b ? §m : §m)',
-    '{ for x in §l : x => §p } ¦ { for k, v in §m : "x${k}" => v if §b }',
+    '{ for x in §l : x => §p } ¦ { for k, v in §m : "x${k}" => v if §b } ¦ regex("(?P<a>.)(?P<b>b)?", §s)',
   ),
   t: split('toset(§l) ¦ toset([§p, §p]) ¦ setunion(§t, §l) ¦ setintersection(§t, §l) ¦ setsubtract(§t, §l)'),
   p: split('§n ¦ §b ¦ §s ¦ §s'),
@@ -65,7 +65,7 @@ export const FORMS: Record<Sort, string[]> = {
     'tolist([§m, §m]) ¦ [for x in [§m] : x.b if §b] ¦ regexall("(a)(.)?", §s) ¦ (§b ? §l : §t) ¦ concat(§i, §l)',
     // Arguments of the wrong type.
     'length(§a) ¦ concat(§a) ¦ element(§a, 0) ¦ keys(§a) ¦ merge(§a) ¦ upper(§a) ¦ sort(§a) ¦ compact(§a) ¦ toset(§a)',
-    'join("", §a) ¦ flatten(§a) ¦ coalescelist(§a, [1]) ¦ (§a) || §b ¦ §b && (§a) ¦ "a${§a}"',
+    'join("", §a) ¦ flatten(§a) ¦ coalescelist(§a, [1]) ¦ sum(§a) ¦ (§a) || §b ¦ §b && (§a) ¦ slice(§a, 0, 0) ¦ "a${§a}"',
   ),
 }
 

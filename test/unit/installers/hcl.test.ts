@@ -50,8 +50,8 @@ const TABLES: Record<string, [expression: string, result: unknown][]> = {
   ],
   functions: [
     ['formatlist("%s:%s", ["a", "b"], 1)', ['a:1', 'b:1']],
-    ['[regex("(?:a)b", "cab"), replace("a.b_c", "/[._]/", "-"), range(1, 3)]', ['ab', 'a-b-c', [1, 2]]],
-    ['[regex("(a)b", "ab"), replace("a", "/(a)/", "$1"), range(3, 1), toset([[1], [2]])]', Array(4).fill(UNKNOWN)],
+    ['[title("web-app_a b"), dirname("./a/b/c"), dirname("a")]', ['Web-App_a B', 'a/b', '.']],
+    ['[regex("(a)(b)", "ab"), regex("(?P<x>[(a])", "ab")]', [['a', 'b'], { x: 'a' }]],
     [`provider::kubernetes::manifest_decode("${MANIFEST}").kind`, 'A'],
     [`provider::kubernetes::manifest_decode_multi("${MANIFEST}\\n---\\n${MANIFEST}")[*].kind`, ['A', 'A']],
     ['yamldecode("a: [yes, 10, 0.5, 10.0.0.0/8]")', { a: [true, 10, 0.5, '10.0.0.0/8'] }],

@@ -8,7 +8,7 @@ import { type FileAccess, readFileText, renderHclTemplate } from './file-functio
 import { withUnknownParts } from './hcl/functions.ts'
 import { parseHclTemplate } from './hcl/parse.ts'
 import type { Block } from './hcl/syntax.ts'
-import { createUnknown, deriveUnknown, type HclValue, isUnknown, toText } from './hcl/values.ts'
+import { createUnknown, deriveUnknown, type HclValue, isHclMap, isUnknown, toText } from './hcl/values.ts'
 
 /** A provider can compute an attribute that is not set. */
 const readIfSet = (block: Block, name: string, scope: FileScope): HclValue | undefined =>
@@ -26,12 +26,21 @@ export function readResourceMember(
     return name === 'rendered' ? renderText(readAttribute(block, 'template', scope), block, scope, access) : undefined
   if (/^kubectl_(?:file|path)_documents$/.test(type)) return readDocuments(block, name, scope, access)
   if (/^(?:name|namespace|manifest)$|cidr/.test(name)) return readIfSet(block, name, scope)
+  if (type === 'kubernetes_manifest' && name === 'object')
+    return completeObject(readAttribute(block, 'manifest', scope))
   if (type === 'helm_release' && name === 'id') return readIfSet(block, 'name', scope)
   const [metadata] = listNestedBlocks(block, 'metadata', scope)
   if (!metadata || !type.startsWith('kubernetes_')) return undefined
   const member = (field: string) => readIfSet(metadata.block, field, metadata.scope)
   if (name === 'metadata') return [{ ...createUnknown(block.labels.join('.')), member }]
   return name === 'id' && /^kubernetes_(?:namespace|cluster_role)(?:_v1)?$/.test(type) ? member('name') : undefined
+}
+
+/** kube-apiserver adds fields to a manifest, so a field that it lacks is unknown. */
+function completeObject(value: HclValue): HclValue {
+  if (!isHclMap(value)) return value
+  const member = (key: string) => (value.has(key) ? completeObject(value.get(key) ?? null) : undefined)
+  return { ...deriveUnknown('an object of the cluster', [value]), member }
 }
 
 /** Renders a template with the `vars` of a data source. */

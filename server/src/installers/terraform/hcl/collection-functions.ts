@@ -1,7 +1,7 @@
 /** Terraform's functions for lists, sets and maps. */
 
 import { failAsUnsupported, failRendering, spendSteps } from '../../../helm/model/failure.ts'
-import { type HclFunction, toAscii } from './text-functions.ts'
+import { type HclFunction, listCharacters } from './text-functions.ts'
 import {
   findConversion,
   listItemsAndSamples,
@@ -23,6 +23,7 @@ import {
   isHclSet,
   isUnknown,
   listHclEntries,
+  requireBinaryNumber,
   toBoolean,
   toHclList,
   toHclMap,
@@ -65,6 +66,13 @@ function coalesceLists(lists: HclList): HclValue {
   return lists[lists.map(toOrderedList).findIndex(({ length }) => length > 0)] ?? failRendering('all lists are empty')
 }
 
+function sum([list]: HclList): number {
+  const numbers = toHclList(list).map(toNumber).map(requireBinaryNumber)
+  return numbers.length === 0
+    ? failRendering('the list is empty')
+    : numbers.reduce((a, b) => requireBinaryNumber(a + b))
+}
+
 /** An unknown item may be a list, unless it is a string. */
 function flatten(list: HclValue | undefined): HclList {
   return toHclList(list).flatMap(item => {
@@ -97,14 +105,26 @@ function lookUp([map, key, fallback]: HclList): HclValue {
   return item ?? (converted === undefined ? failAsUnsupported('this default') : converted)
 }
 
+function slice([list, start, end]: HclList): HclValue {
+  const [items, from, to] = [toOrderedList(list), toInteger(start), toInteger(end)]
+  return from < 0 || from > to || to > items.length
+    ? failRendering('an index is invalid')
+    : withTypeOf(list, items.slice(from, to))
+}
+
 function range(args: HclList): HclList {
-  const [start = 0, end = 0, step] = (args.length === 1 ? [0, ...args] : args).map(toNumber)
-  // Terraform fails beyond 1024 items.
-  if (step !== undefined || !Number.isInteger(start) || end < start || end - start > 1024)
-    failAsUnsupported('this range')
-  const numbers = Array.from({ length: Math.ceil(end - start) }, (_, i) => start + i)
-  spendSteps(numbers.length)
-  return withItemType(numbers, 0)
+  const [start = 0, end = 0, step = end < start ? -1 : 1] = (args.length === 1 ? [0, ...args] : args)
+    .map(toNumber)
+    .map(requireBinaryNumber)
+  const length = Math.ceil((end - start) / step)
+  if (step === 0) failAsUnsupported('this step')
+  // Terraform has the same limit.
+  if (!((end - start) * step >= 0 && length <= 1024)) failRendering('the range is invalid')
+  spendSteps(length)
+  return withItemType(
+    Array.from({ length }, (_, i) => start + i * step),
+    0,
+  )
 }
 
 function zipMap([keys, items]: HclList): HclValue {
@@ -147,11 +167,12 @@ export const SHALLOW_FUNCTIONS: Readonly<Record<string, HclFunction>> = {
   element,
   flatten: ([list]) => flatten(list),
   keys: ([map]) => (sampleOfItems(map) === undefined ? listKeys(map) : withItemType(listKeys(map), '')),
-  length: ([value]) => (typeof value === 'string' ? toAscii(value) : listHclEntries(value)).length,
+  length: ([value]) => (typeof value === 'string' ? listCharacters(toText(value)) : listHclEntries(value)).length,
   lookup: lookUp,
   merge,
   one: ([list]) => (toHclList(list).length > 1 ? failRendering('the list is too long') : (toHclList(list)[0] ?? null)),
   reverse: ([list]) => withTypeOf(list, toHclList(list).toReversed()),
+  slice,
   tolist: ([list]) => (list === null ? null : withTypeOf(list, unifyItems(toHclList(list)))),
   tomap: ([map]) => (map === null ? null : unifyMap(toHclMap(map))),
   values: ([map]) => withTypeOf(map, listValues(map)),
@@ -186,5 +207,6 @@ export const COLLECTION_FUNCTIONS: Readonly<Record<string, HclFunction>> = {
       sets,
     ),
   sort: ([list]) => listTexts(toHclList(list)).sort(compareTexts),
+  sum,
   toset: ([list]) => (list === null ? null : toUnifiedSet(toHclList(list), [list ?? null])),
 }

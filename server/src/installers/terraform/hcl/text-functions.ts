@@ -1,5 +1,7 @@
 /** Terraform's functions for strings. */
 
+import { decodeBase64 } from '../../../base/base64.ts'
+import { encodeBase64, sha256Hex } from '../../../helm/functions/encodings.ts'
 import { findPatternMatches } from '../../../helm/functions/pattern.ts'
 import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../../../helm/model/failure.ts'
 import { yamlToJson } from '../../../yaml/parse/to-json.ts'
@@ -29,9 +31,26 @@ const ofTexts =
     return work(a, b, c)
   }
 
-/** Terraform counts grapheme clusters, and Go maps some letters to another case than JavaScript. Both agree on ASCII. */
-export const toAscii = (value: HclValue | undefined): string =>
-  /\r\n|[^\0-\x7f\ue000]/.test(toText(value)) ? failAsUnsupported('this character') : toText(value)
+function listCodePoints(text: string): string[] {
+  spendSteps(text.length / 2)
+  return [...text]
+}
+
+/** Terraform counts grapheme clusters. Text in which one can have several code points is not supported. */
+export function listCharacters(text: string): string[] {
+  if (
+    /\r\n|[\p{M}\p{Cf}\p{Emoji_Modifier}\p{Regional_Indicator}\u0d4e\u0e33\u0eb3\u1100-\u11ff\uff9e\uff9f]/u.test(text)
+  )
+    failAsUnsupported('a combined character')
+  return listCodePoints(text)
+}
+
+/** Go maps each character to exactly one, so "ß" does not become "SS". */
+const mapCase = (convert: (text: string) => string): HclFunction =>
+  ofTexts(text => {
+    const characters = listCodePoints(text).map(convert)
+    return characters.join('').length === text.length ? characters.join('') : failAsUnsupported('this character')
+  })
 
 function formatVerb(verb: string, value: HclValue | undefined): string {
   if (!'svqd'.includes(verb)) failAsUnsupported('this format')
@@ -44,12 +63,15 @@ function formatVerb(verb: string, value: HclValue | undefined): string {
 }
 
 function format([template, ...args]: HclList): string {
-  let next = 0
-  const text = toText(template).replace(/%(.|$)/gs, (_, verb: string) => {
+  let [next, last] = [0, 0]
+  const text = toText(template).replace(/%(?:\[(\d+)\])?(.|$)/gs, (_, position: string | undefined, verb: string) => {
     spendSteps(1)
-    return verb === '%' ? verb : formatVerb(verb || '%', args[next++])
+    if (verb === '%') return '%'
+    next = position === undefined ? next + 1 : Number(position)
+    last = Math.max(last, next)
+    return formatVerb(verb || '%', args[next - 1])
   })
-  return next < args.length ? failRendering('an argument is not used') : text
+  return last < args.length ? failRendering('an argument is not used') : text
 }
 
 function formatList([template = null, ...args]: HclList): HclList {
@@ -66,7 +88,7 @@ function formatList([template = null, ...args]: HclList): HclList {
 }
 
 function splitText(separator: string, text: string): string[] {
-  if (separator === '') failAsUnsupported('an empty separator')
+  if (separator === '') return listCodePoints(text)
   // The parts are counted first, because they need much more memory than the text.
   for (let at = text.indexOf(separator); at >= 0; at = text.indexOf(separator, at + separator.length)) spendSteps(1)
   return text.split(separator)
@@ -78,6 +100,25 @@ function indent([spaces, text]: HclList): string {
   return joinTexts(`\n${' '.repeat(count)}`, splitText('\n', toText(text)))
 }
 
+/** Only for a path that is already clean, apart from a leading "./". */
+function dirname(path: string): string {
+  const relative = path.replace(/^\.\//, '')
+  if (/\/\/|^\.\/|\/\.\.?(?:\/|$)/.test(relative.replace(/^(?:\.\.\/)+/, '')) || path.startsWith('.//'))
+    failAsUnsupported('this path')
+  const end = relative.lastIndexOf('/')
+  return end < 0 ? '.' : relative.slice(0, end) || '/'
+}
+
+const title = (text: string): string =>
+  /[^\0-\x7f]/.test(text) ? failAsUnsupported('this character') : text.replace(/\b[a-z]/g, char => char.toUpperCase())
+
+function decodeBase64Text(text: string): string {
+  spendSteps(text.length / 2)
+  const decoded = decodeBase64(text) ?? failRendering('the base64 is invalid')
+  // The decoder replaces invalid UTF-8, and drops a byte order mark.
+  return decoded.includes('\ufffd') || text.startsWith('77u/') ? failAsUnsupported('this text') : decoded
+}
+
 function joinTexts(separator: string, texts: readonly string[]): string {
   spendCharacters(separator.length * texts.length)
   return texts.join(separator)
@@ -85,25 +126,50 @@ function joinTexts(separator: string, texts: readonly string[]): string {
 
 /** A search text between slashes is a regular expression. */
 function replace(text: string, search: string, replacement: string): string {
+  if (search === '') failAsUnsupported('an empty search text')
   if (!/^\/.*\/$/s.test(search)) return joinTexts(replacement, splitText(search, text))
-  if (replacement.includes('$')) failAsUnsupported('a reference to a group')
-  const matches = [...findPatternMatches(search.slice(1, -1), text)]
-  return joinTexts(
-    replacement,
-    [...matches, undefined].map((match, i) => text.slice(matches[i - 1]?.end, match?.start)),
-  )
+  let [result, end] = ['', 0]
+  for (const match of findPatternMatches(search.slice(1, -1), text)) {
+    const expanded = toText(replacement).replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (_, inBraces, bare) =>
+      (inBraces ?? bare) === undefined ? '$' : toText(match.group(inBraces ?? bare)),
+    )
+    result += text.slice(end, match.start) + toText(expanded)
+    end = match.end
+  }
+  return result + text.slice(end)
 }
 
-/** With groups, a match would be a list or a map. */
-const listMatches = (pattern: string, text: string): HclList =>
-  /\((?!\?:)/.test(pattern)
-    ? failAsUnsupported('a group')
-    : Array.from(findPatternMatches(pattern, text), ({ start, end }) => text.slice(start, end))
+/** With groups, a match is a list, or a map if they have names. */
+function listMatches(pattern: string, text: string): HclList {
+  if (/\\Q|\[[^\]]{0,1000}\[|\[\^?\]/.test(pattern)) failAsUnsupported('this pattern')
+  const groups = [...pattern.matchAll(/\\.|\[(?:\\.|[^\]\\])*\]?|(\((?:\?P?<(\w+)>|(?!\?)))/gs)].filter(
+    ([, group]) => group,
+  )
+  const names = groups.flatMap(([, , name]) => name ?? [])
+  if (names.length > 0 && names.length < groups.length) failRendering('named and unnamed groups are mixed')
+  return Array.from(findPatternMatches(pattern, text), ({ start, end, group }): HclValue => {
+    spendSteps(groups.length)
+    // An unmatched group is null, and cannot be told from an empty group here.
+    const parts = groups.map((_, i) => group(String(i + 1)) || failAsUnsupported('an empty group'))
+    if (groups.length === 0) return text.slice(start, end)
+    return names.length === 0 ? parts : new Map(names.map((name, i) => [name, parts[i] ?? null]))
+  })
+}
 
 function substring([text, offset, length]: HclList): string {
-  const [rest, count] = [toAscii(text).slice(toInteger(offset)), toInteger(length)]
-  if (count === 0) failAsUnsupported('this range')
-  return count < 0 ? rest : rest.slice(0, count)
+  const [characters, start, count] = [listCharacters(toText(text)), toInteger(offset), toInteger(length)]
+  if (start < 0 && count === 0) failAsUnsupported('this range')
+  return characters
+    .slice(start)
+    .slice(0, count < 0 ? undefined : count)
+    .join('')
+}
+
+function trim(text: string, characters: string): string {
+  const chars = listCodePoints(text)
+  const removed = new Set(characters)
+  const isKept = (char: string) => !removed.has(char)
+  return chars.slice(chars.findIndex(isKept), chars.findLastIndex(isKept) + 1).join('')
 }
 
 /** Terraform's YAML differs from that of Kubernetes in tags, dates and unusual numbers, such as 010 and 1_000. */
@@ -155,27 +221,35 @@ export const PATTERN_FUNCTIONS: Readonly<Record<string, HclFunction>> = {
   join: ([separator, ...lists]) => joinTexts(toText(separator), lists.flatMap(toHclList).map(toText)),
   jsondecode: ofTexts(decodeJson),
   jsonencode: ([value = null]) => encodeJson(value),
-  lower: ofTexts(text => toAscii(text).toLowerCase()),
+  lower: mapCase(text => text.toLowerCase()),
   'provider::kubernetes::manifest_decode': ofTexts(decodeManifest),
   'provider::kubernetes::manifest_decode_multi': ofTexts(decodeManifests),
   tostring: ([value]) => (value === null ? null : toText(value)),
   trimspace: ofTexts(text => trimSpaceAtEnd(trimSpaceAtStart(text))),
-  upper: ofTexts(text => toAscii(text).toUpperCase()),
+  upper: mapCase(text => text.toUpperCase()),
   yamldecode: ofTexts(decodeYaml),
   yamlencode: ([value = null]) => encodeYaml(value),
 }
 
 export const TEXT_FUNCTIONS: Readonly<Record<string, HclFunction>> = {
+  base64decode: ofTexts(decodeBase64Text),
+  base64encode: ofTexts(encodeBase64),
   basename: ofTexts(path => path.split('/').findLast(Boolean) ?? failAsUnsupported('an empty path')),
+  dirname: ofTexts(dirname),
   endswith: ofTexts((text, suffix) => text.endsWith(suffix)),
   formatlist: formatList,
   regex: ofTexts((pattern, text) => listMatches(pattern, text)[0] ?? failRendering('the pattern does not match')),
-  regexall: ofTexts((pattern, text) => withItemType(listMatches(pattern, text), '')),
+  regexall: ofTexts((pattern, text) =>
+    withItemType(listMatches(pattern, text), pattern.includes('(') ? undefined : ''),
+  ),
   replace: ofTexts(replace),
+  sha256: ofTexts(sha256Hex),
   split: ofTexts((separator, text) => withItemType(splitText(separator, text), '')),
   startswith: ofTexts((text, prefix) => text.startsWith(prefix)),
   strcontains: ofTexts((text, part) => text.includes(part)),
   substr: substring,
+  title: ofTexts(title),
+  trim: ofTexts(trim),
   trimprefix: ofTexts((text, prefix) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)),
   trimsuffix: ofTexts((text, suffix) => (text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text)),
 }

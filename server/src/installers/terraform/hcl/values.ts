@@ -44,14 +44,6 @@ const findUnknownItem = memoizeByObject((collection: HclList | HclSet | HclMap) 
   unknown: [...collection.values()].map(findUnknown).find(Boolean),
 }))
 
-/** Lists a value and the values in it, the outermost first. */
-export function listParts(value: HclValue): HclValue[] {
-  const values = new Set([value])
-  // The loop also visits the values that it adds.
-  for (const each of values) if (isCollectionValue(each)) for (const item of each.values()) values.add(item)
-  return [...values]
-}
-
 const shorten = (text: string): string => {
   spendCharacters(text.length)
   return text.length > 200 ? sha256Hex(text) : text
@@ -104,12 +96,34 @@ export const toHclMap = (value: HclValue | undefined): HclMap =>
 export function toHclSet(items: HclList): HclValue {
   if (findUnknown(items)) return deriveUnknown('toset', items)
   const distinct = [...new Map(items.map(item => [fingerprintOf(item), item])).values()]
-  // Terraform sorts other items by an internal text.
-  if (distinct.length > 1 && distinct.some(item => typeof item === 'object')) return deriveUnknown('toset', items)
+  if (distinct.length > 1 && distinct.some(item => typeof item === 'object')) return sortStructures(distinct)
   const compare = (a: HclValue, b: HclValue) =>
     typeof a === 'string' && typeof b === 'string' ? compareTexts(a, b) : Number(a) - Number(b)
   return new Set(distinct.sort(compare))
 }
+
+/** Terraform sorts other items by an internal text, which this only imitates for collections of plain strings. */
+function sortStructures(items: HclList): HclValue {
+  const sortKeyOf = (item: HclValue): string | undefined => {
+    const parts = isCollectionValue(item) ? listHclEntries(item).map(([, part]) => toSortablePart(part)) : [undefined]
+    return parts.includes(undefined) || parts.length === 0 ? undefined : parts.join(';')
+  }
+  const keyed = items.map(item => ({ item, key: sortKeyOf(item) ?? '' }))
+  const shapes = new Set(
+    items.map(item =>
+      isCollectionValue(item)
+        ? listHclEntries(item)
+            .map(([key]) => key)
+            .join()
+        : '',
+    ),
+  )
+  if (shapes.size > 1 || keyed.some(({ key }) => key === '')) return deriveUnknown('toset', items)
+  return new Set(keyed.sort((a, b) => compareTexts(a.key, b.key)).map(({ item }) => item))
+}
+
+const toSortablePart = (part: HclValue): string | undefined =>
+  typeof part === 'string' && /^[ -~]*$/.test(toText(part)) ? JSON.stringify(part) : undefined
 
 /** An unknown value gives its pattern. */
 export function toText(value: HclValue | undefined): string {
@@ -159,3 +173,11 @@ export function fromJson(json: unknown): HclValue {
 
 /** Terraform normalizes each string to NFC. That is slow, and most texts have no character that it can change. */
 export const normalizeText = (text: string): string => (/[^\0-\u02ff\ue000]/.test(text) ? text.normalize() : text)
+
+/** Lists a value and the values in it, the outermost first. */
+export function listParts(value: HclValue): HclValue[] {
+  const values = new Set([value])
+  // The loop also visits the values that it adds.
+  for (const each of values) if (isCollectionValue(each)) for (const item of each.values()) values.add(item)
+  return [...values]
+}
