@@ -29,6 +29,8 @@ export interface InstallPlan {
   name: string
   /** Plans with the same `alternatives` are for different clusters, as the environments of one helmfile are. */
   alternatives?: string | undefined
+  /** True if a branch only adds flags to the plan that is named `alternatives`. */
+  isForFlags?: boolean | undefined
   /** For example "helm", "helmfile" or "Skaffold". */
   tool: string
   /** The file that starts it. */

@@ -50,6 +50,7 @@ test.each([
     '?/? a=1',
   ],
   ['ci.yml', azure('helm/upgrade_helm_chart: { chart: charts/app, values_to_override: a=1 }'), '?/? a=1'],
+  ['ci.yml', `env:\n  NS: shop\n${azure(`run: helm install web charts/app -n ${variable('NS')}`)}`, 'shop/web'],
   ['.drone.yml', azure(`commands: ["${HELM} --set a=1"]`), 'shop/web a=1'],
 ])('reads the helm command in %s: %s', (path, text, release) => expect(format(path, text)).toEqual([release]))
 

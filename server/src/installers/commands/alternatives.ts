@@ -19,7 +19,7 @@ import { Budget, type Choices, type Split, Symbols } from './symbols.ts'
 
 interface Variant {
   /** `safeText` is set if `text` is from a value of --set. */
-  labels: readonly { text: string; safeText?: string | undefined; isKept: boolean }[]
+  labels: readonly { text: string; safeText?: string | undefined; isKept: boolean; isForFlag?: boolean }[]
   releases: InstalledRelease[]
   run: Run
 }
@@ -141,6 +141,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
               text: option.suffix,
               safeText: split.isForSet || option.mayAddFlags ? option.safeSuffix : undefined,
               isKept: split.isEager === true,
+              isForFlag: split.options.some(({ suffix }) => suffix === ''),
             },
           ]),
         )
@@ -196,6 +197,7 @@ function toPlans(job: Job, variants: readonly Variant[], file: ChartFile): Insta
     return {
       name: suffix === undefined ? job.name : `${job.name}@${suffix}`,
       alternatives: suffix === undefined ? undefined : job.name,
+      isForFlags: suffix !== undefined && labels.every(({ isForFlag }) => isForFlag),
       tool: 'helm',
       file,
       inputs: [...Array.from(run.inputs, ({ path }) => path), ...run.programPaths],

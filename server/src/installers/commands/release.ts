@@ -25,7 +25,7 @@ export interface ReadRelease {
   split: Split | undefined
 }
 
-const isEncrypted = memoizeByObject((file: ChartFile) => /^sops:/m.test(file.text()))
+const isEncrypted = memoizeByObject((file: ChartFile) => /^sops:|^\0GITCRYPT/m.test(file.text()))
 const isOn = ({ value, addedBy }: Flag): boolean =>
   addedBy === undefined && isKnown(value) && !/^(?:false|none)$/.test(value)
 
@@ -159,9 +159,9 @@ function readValues(flags: readonly Flag[], chart: ChartReference, call: HelmCal
 /** The side of a branch that adds a flag is named after its key or file. The other side keeps the name of the job. */
 function splitByFlag({ name, value, addedBy = '' }: Flag, symbols: Symbols): Split | undefined {
   const { split, branches = [] } = symbols.sole(addedBy) ?? {}
-  const label = name === 'values' ? toSuffix(value) : value.replace(/[=[].*/s, '')
+  const suffix = (name === 'values' ? toSuffix(value) : value.replace(/[=[].*/s, '')).replace(/[^\w-]+/g, '-')
   const arm = branches.findIndex(branch => branch.includes(value))
-  const suffixOf = (at: number) => (at === Math.max(arm, 0) ? label.replace(/[^\w-]+/g, '-') : '')
+  const suffixOf = (at: number) => (at === Math.max(arm, 0) ? suffix : '')
   return split && { options: split.options.map(({ choices }, at) => ({ choices, suffix: suffixOf(at) })) }
 }
 

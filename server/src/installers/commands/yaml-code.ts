@@ -84,10 +84,12 @@ function readField(node: Node, key: string): string {
   return value?.type === 'scalar' ? restoreTemplates(value.text) : ''
 }
 
-/** The parser would take an expression such as ${{ parameters.a }} for a template, and drop its text. */
-const hideTemplates = (text: string): string => text.replace(/\{\{([^{}]*)\}\}/g, '\ue015($1)\ue015')
+/** The parser would take an expression such as ${{ parameters.a }} or ${A} for a template, and drop its text. */
+const hideTemplates = (text: string): string =>
+  text.replace(/\{\{([^{}]*)\}\}/g, '\ue015($1)\ue015').replaceAll('$', '\ue016')
 
-const restoreTemplates = (text: string): string => text.replace(/\ue015\(([^\ue015]*)\)\ue015/g, '{{$1}}')
+const restoreTemplates = (text: string): string =>
+  text.replace(/\ue015\(([^\ue015]*)\)\ue015/g, '{{$1}}').replaceAll('\ue016', '$')
 
 /** A list has either one command in each item, or the words of one command. */
 function listCodeOfField(value: Node, isForHelm: boolean): CodePiece[] {

@@ -4,6 +4,7 @@ import { isScriptFileName, toTypedPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { CREATES_CLUSTER } from '../commands/yaml-code.ts'
 import type { InstallerFiles } from '../plan.ts'
 import { blankCommentLines, describeWithDefinitions, splitLogicalLines } from '../unevaluated-text.ts'
 import { type PassedFlags, readHelmfileFlags } from './passed-values.ts'
@@ -13,7 +14,6 @@ const COMMAND = /(?:\$[({]?)?\bhelmfile(?:[)}"',]*\s|-args:)(?:"[^"]*"|'[^']*'|\
 const MESSAGE = /\b(?:echo|printf?|(?:log|info|warn|err|die)\w*)[ (][^;&|]*$|\s#|^\W*(?:name|desc\w*|summary|body):/i
 const HELP_TEXT = /\bcat <<-? ?["']?(\w+)["']?(?: 1?>&2)?\r?\n[\s\S]*?(?:\n[ \t]*\1\b|$)/g
 const END_OF_JSON_FIELD = /",\s*(?="[^"\n]*":)/g
-const CREATES_CLUSTER = /\b(?:kind create cluster|k3d cluster create|minikube start)\b/
 const VERB =
   /\s["']?(apply|sync|template|lint|diff|list|status|destroy|build|deps|repos|test|write-values)(?![\w/.=-])/g
 

@@ -54,4 +54,5 @@ const toValuesGap = (
       ? { ...IN_TARGET, kinds }
       : { ...scopeOfDestination(release.namespace), ...(kinds && { kinds }) },
   inputs: release.unknownInputs,
+  ...(kinds?.length === 0 && { isOnlyForDiff: true }),
 })

@@ -1,7 +1,9 @@
 /** Recognizes deployers: the Flux, Argo CD and Kyverno objects that make a controller apply more objects. */
+
 import { isProgramFileName, isTerraformModuleFile, isTerragruntFile, toTypedPath } from '../../base/file-names.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { HELM_IN_YAML } from '../../installers/commands/yaml-code.ts'
+import { readHelmfileCalls } from '../../installers/helmfile/command-lines.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
 import { readScriptVariables } from '../../installers/terraform/outside-variables.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -92,6 +94,8 @@ export const mayInstallCharts = (file: { path: string; text(): string }): boolea
   needsHclParser(file) ||
   (isTerraformModuleFile(file.path) && listLocalSources(file).length > 0) ||
   /helmfile[^/]*\.(?:ya?ml|gotmpl)$|helmfile\.d\//.test(file.path) ||
+  (/\.(?:ya?ml|gotmpl)$/.test(file.path) && /^(?:releases|helmfiles):/m.test(file.text())) ||
+  readHelmfileCalls(file).length > 0 ||
   (/gitlab-ci\.ya?ml$/.test(file.path) && file.text().includes('include:')) ||
   ((COMMAND_FILE.test(toTypedPath(file)) || isProgramFileName(toTypedPath(file))) && HELM_COMMAND.test(file.text()))
 

@@ -98,8 +98,10 @@ export const identifyPlan = ({
   isPublished,
   tool,
   assumptions = [],
+  isForFlags,
 }: InstallPlan): PlanIdentity => ({
   name,
+  isForFlags,
   omitsArguments: assumptions.length > 0 && !isTerraformFile(file.path),
   isPublished,
   isWhole: tool === 'helm' && releases.every(({ conditions, chart }) => !conditions && chart.type !== 'unknown'),

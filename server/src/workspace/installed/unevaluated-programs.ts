@@ -12,12 +12,14 @@ import { mapVersions, otherVersion, VERSIONS, type Versions } from '../../object
 import type { Charts } from '../charts/find-charts.ts'
 import { listAccessReaders } from '../charts/policy-lines.ts'
 
-/** A program that creates a cluster is a test. One whose helm commands are read is an installer. */
+/** As in `helm.Release(` and `new HelmChart(`. */
+const HELM_LIBRARY = /helm\w*(?:\.\w+)*\(/i
+
+/** A program that creates a cluster is a test. In a loaded one, each helm command was read, or is only a message. */
 export const isUnevaluatedProgram = (path: string, text: string): boolean =>
   isCodeFileName(path) &&
-  /helm/i.test(text) &&
-  !CREATES_CLUSTER.test(text) &&
-  !(isProgramFileName(path) && listCodePieces(text, path).length > 0)
+  (isProgramFileName(path) ? HELM_LIBRARY.test(text) && listCodePieces(text, path).length === 0 : /helm/i.test(text)) &&
+  !CREATES_CLUSTER.test(text)
 
 const listWords = (text: string): string[] => blankCommentLines(text).match(/[\w-]+/g) ?? []
 
