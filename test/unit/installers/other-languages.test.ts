@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { format, read } from './read-commands.ts'
 
 const HELM = 'helm upgrade --install web charts/app -n shop'
+const TEMPLATE = 'helm template web charts/app -n shop'
 const azure = (...steps: string[]) => `steps:\n${steps.map(step => `  - ${step}\n`).join('')}`
 const variable = (name: string) => `$\{${name}}`
 
@@ -51,6 +52,18 @@ test.each([
   ],
   ['ci.yml', azure('helm/upgrade_helm_chart: { chart: charts/app, values_to_override: a=1 }'), '?/? a=1'],
   ['ci.yml', `env:\n  NS: shop\n${azure(`run: helm install web charts/app -n ${variable('NS')}`)}`, 'shop/web'],
+  ['deploy.py', `helpers.run_logged("${HELM}")`, 'shop/web'],
+  ['a.sh', `log_and_run ${HELM}`, 'shop/web'],
+  ['Taskfile.yml', `tasks:\n  default: ${HELM}`, 'shop/web'],
+  ['Taskfile.yml', `tasks:\n  deploy-docs: [${HELM}]`, 'shop/web'],
+  ['task.yaml', azure('{ image: alpine/helm, args: [upgrade, web, charts/app], command: [helm] }'), '?/web'],
+  ['a.sh', `kubectl apply -f <(${TEMPLATE})`, 'shop/web'],
+  ['a.sh', `out=$(${TEMPLATE})\necho "$out" | kubectl apply -f -`, 'shop/web'],
+  ['a.sh', `out=$(${TEMPLATE})\nkubectl apply -f - <<< "$out"`, 'shop/web'],
+  ['a.sh', `${TEMPLATE} | sed s/a/b/ | kubectl apply -f -`, 'shop/web <a filter of helm template>'],
+  ['a.sh', `${TEMPLATE} --output-dir out\nkubectl apply -R -f out/app`, 'shop/web'],
+  ['Makefile', `out.yaml:\n\t${TEMPLATE} > $@\ngo: out.yaml\n\tkubectl apply -f $<`, '@out.yaml shop/web'],
+  ['justfile', `go:\n  ${TEMPLATE} > out.yaml\n  kubectl apply -f out.yaml`, 'shop/web'],
   ['.drone.yml', azure(`commands: ["${HELM} --set a=1"]`), 'shop/web a=1'],
 ])('reads the helm command in %s: %s', (path, text, release) => expect(format(path, text)).toEqual([release]))
 
@@ -61,6 +74,14 @@ test.each([
   ['Jenkinsfile', `sh 'helm template web charts/app --set a=1'`],
   ['tool.py', `"""\n${HELM} --set a=1\n"""`],
   ['ci.yml', azure('run: kind create cluster', `run: ${HELM} --set a=1`)],
+  ['tool.py', `HINT = "${HELM}"\nraise RuntimeError("${HELM}")`],
+  ['a.sh', `log_info ${HELM}`],
+  ['a.sh', `${TEMPLATE}\nkubectl apply -f - < other.yaml`],
+  ['a.sh', `${TEMPLATE} > out.yaml\nkubectl apply -f other.yaml`],
+  ['a.sh', `out=$(${TEMPLATE})\necho "$other" | kubectl apply -f -`],
+  ['justfile', `up:\n  kind create cluster\ne2e: up\n  ${HELM}`],
+  ['site.yml', `extra:\n  install_command: ${HELM}`],
+  ['action.yml', `inputs:\n  run: { description: a, default: ${HELM} }`],
   ['issue.yml', `placeholder: ${HELM} --set a=1`],
 ])('%s installs nothing: %s', (path, text) => expect(format(path, text)).toEqual([]))
 
@@ -88,3 +109,24 @@ test.each([
 ])('the optional releases in %s: %s', (path, text, names) =>
   expect(read(path, text)[0]?.releases.flatMap(({ name, conditions }) => (conditions ? name : []))).toEqual(names),
 )
+
+test.each([
+  [
+    ['web -n dev', 'web -n prod'],
+    ['@dev dev/web', '@prod prod/web'],
+  ],
+  [
+    ['web-dev -n dev', 'web-prod -n prod', 'db -n data'],
+    ['@dev dev/web-dev; data/db', '@prod prod/web-prod; data/db'],
+  ],
+  [['web -n web', 'db -n db'], ['web/web; db/db']],
+])('the recipes for %j are the clusters %j', (releases, plans) => {
+  const recipes = releases.map((release, at) => `r${at}:\n  helm install ${release} charts/app\n`)
+  expect(format('justfile', recipes.join(''))).toEqual(plans)
+})
+
+test("a caller's value is only in a name if the release shows it", () => {
+  const callers = { 'ci.sh': 'NS=shop FLAGS=hunter2 ./a.sh\nNS=hunter2 ./other.sh' }
+  expect(read('a.sh', 'helm install web charts/app -n $NS', callers)[0]?.name).toBe('a.sh@shop')
+  expect(read('a.sh', `${HELM} $FLAGS`, callers)[0]?.name).toBe('a.sh@called')
+})

@@ -11,6 +11,8 @@ import { splitByContext } from '../contexts.ts'
 import type { InstalledRelease, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { omitOptionalArguments } from './optional-arguments.ts'
+import { addAppliedOutputs } from './outputs.ts'
+import { BY_HAND } from './passed-variables.ts'
 import type { Paths } from './paths.ts'
 import { createRun, type Job, type Run } from './programs.ts'
 import { type ReadRelease, readHelmCall, toSuffix } from './release.ts'
@@ -99,7 +101,7 @@ function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
 /** A command that only waits for another one to succeed is not optional. */
 function listSharedBranches(reads: readonly ReadRelease[]): string[] {
   const [first = [], ...others] = reads.map(({ call }) =>
-    call.guards.flatMap(({ fork, arm }) => (fork.isExpected ? [] : `${fork.key} ${arm}`)).concat(call.condition ?? []),
+    call.guards.flatMap(({ fork, arm }) => (fork.isExpected ? [] : `${fork.key} ${arm}`)).concat(call.condition || []),
   )
   return first.filter(branch => others.every(each => each.includes(branch)))
 }
@@ -121,6 +123,42 @@ function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], 
   })
 }
 
+/** "web-dev" in the namespace dev is the release web of one environment. */
+function identifyInEnvironment(read: ReadRelease): string {
+  const words = read.name.split('-').filter(word => !read.namespace.split('-').includes(word))
+  return `${identifyChart(read)} ${words.join('-') || read.name}`
+}
+
+/** In another language, it is not known which commands run together. The namespaces of one release are then taken for clusters. */
+function splitByEnvironment(
+  reads: readonly ReadRelease[],
+): { part: readonly ReadRelease[]; added: Variant['labels'] }[] {
+  const placed = reads.filter(({ call, release }) => call.condition !== undefined && release.namespace)
+  const groups = [...groupBy(placed, identifyInEnvironment).values()].filter(group =>
+    group.some(({ namespace }) => namespace !== group[0]?.namespace),
+  )
+  const namespaces = new Set(groups.flat().map(({ namespace }) => namespace))
+  if (namespaces.size === 0 || namespaces.size > INPUT_LIMITS.installers.variants) return [{ part: reads, added: [] }]
+  return Array.from(namespaces, text => {
+    const twins = groups.filter(group => group.some(({ namespace }) => namespace === text)).flat()
+    const part = reads.filter(read => read.namespace === text || !twins.includes(read))
+    return { part, added: [{ text, isKept: false }] }
+  })
+}
+
+const describeFiles = ({ releases }: Variant): string =>
+  JSON.stringify(releases.map(({ chart, name, namespace, editableFile }) => [chart, name, namespace, editableFile]))
+
+const isByHand = ({ labels }: Variant): boolean => labels[0]?.text === BY_HAND
+
+/** A run by hand that needs an argument to pick the file of a caller says nothing new. */
+const repeatsCaller = (variant: Variant, variants: readonly Variant[]): boolean =>
+  isByHand(variant) &&
+  variant.labels.length > 1 &&
+  variants.some(
+    called => called.labels.length < variant.labels.length && describeFiles(called) === describeFiles(variant),
+  )
+
 function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: Choices) => Symbols): Variant[] {
   const variants: Variant[] = []
   let room = INPUT_LIMITS.installers.variants - 1
@@ -128,6 +166,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
     const symbols = symbolsFor(choices)
     const run = createRun(symbols, paths)
     job.evaluate(run)
+    addAppliedOutputs(file, run)
     const results = run.calls.flatMap(call => readHelmCall(omitOptionalArguments(call, file, run), run) ?? [])
     const reads = results.filter(result => 'release' in result)
     const split = results.find(result => result.split)?.split ?? findSplit(reads)
@@ -147,7 +186,9 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
         )
       return
     }
-    const leaves = listVariants(reads, labels, run, room + 1)
+    const leaves = splitByEnvironment(reads).flatMap(({ part, added }) =>
+      listVariants(part, [...labels, ...added], run, Math.max(room + 1, 1)),
+    )
     if (leaves.length === 0 && run.unread.length > 0) leaves.push({ labels, releases: [], run })
     room -= Math.max(leaves.length - 1, 0)
     variants.push(...leaves)
@@ -155,7 +196,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
   visit({}, [])
   return [
     ...groupBy(
-      variants,
+      variants.filter(variant => !repeatsCaller(variant, variants)),
       ({ releases, run }) => `${run.createsCluster} ${run.unread.length} ${releases.map(describeRelease)}`,
     ).values(),
   ].flatMap(([first]) => first ?? [])

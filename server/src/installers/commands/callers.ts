@@ -43,6 +43,8 @@ export function isScriptMention(script: ChartFile, before: string, after: string
 export function mentionsScript(text: string, script: ChartFile): boolean {
   // Nobody writes the name of these files to call them.
   if (isMakefile(script)) return MAKE.test(text)
+  if (/(?:^|\/)justfile$/i.test(script.path)) return /(?:^[\s@-]*|[:;&|] *|["'])just [\w-]/m.test(text)
+  if (/(?:^|\/)Taskfile\.ya?ml$/.test(script.path)) return /(?:^[\s@-]*|[:;&|] *|["'])task [\w-]/m.test(text)
   if (/(?:^|\/)action\.ya?ml$/.test(script.path))
     return text.includes('uses: ./') && text.includes(`/${fileNameOfPath(folderOfPath(script.path))}`)
   const parts = text.split(fileNameOfPath(script.path))

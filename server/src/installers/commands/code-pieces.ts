@@ -40,12 +40,20 @@ function listCodeOfLines(text: string): CodePiece[] {
     .filter(({ code }) => HELM_COMMAND.test(code) || /\b(?:terraform|tofu) /.test(code))
 }
 
-/** A stage of a Jenkinsfile, or a recipe of a justfile, that creates a cluster is a test. Another one can deploy. */
-const withoutTests = (text: string, path: string): string =>
-  text
-    .split(/just(?:file)?$/i.test(path) ? /(?=^[\w@])/m : /(?=\bstage ?\()/)
-    .map(part => (CREATES_CLUSTER.test(blankCommentLines(part)) ? part.replace(/helm/gi, '____') : part))
-    .join('')
+/** A stage of a Jenkinsfile, or a recipe of a justfile, that creates a cluster or needs such a recipe is a test. Another one can deploy. */
+function withoutTests(text: string, path: string): string {
+  const isJustfile = /just(?:file)?$/i.test(path)
+  const parts = text.split(isJustfile ? /(?=^[\w@])/m : /(?=\bstage ?\()/)
+  const creators = new Set(parts.filter(part => CREATES_CLUSTER.test(blankCommentLines(part))))
+  const names = new Set([...creators].map(part => /[\w-]+/.exec(part)?.[0]))
+  const needsCreator = (part: string) =>
+    isJustfile &&
+    /^[^\n:]*:(.*)/
+      .exec(part)?.[1]
+      ?.split(/\s+/)
+      .some(name => names.has(name))
+  return parts.map(part => (creators.has(part) || needsCreator(part) ? part.replace(/helm/gi, '____') : part)).join('')
+}
 
 /** `path` decides the language of `text`. */
 export function listCodePieces(text: string, path: string): CodePiece[] {

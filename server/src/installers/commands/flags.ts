@@ -27,7 +27,7 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
 }
 
 const HAS_VALUE =
-  /^(?:values|namespace|output|show-only|api-versions|kube-version|labels|set(?:-\w+)?|version|repo|timeout|description|history-max|name|name-template|username|password|keyring|(?:ca|cert|key)-file|post-renderer(?:-args)?|kubeconfig|kube-(?:context|apiserver|as-\w+|ca-file|token|tls-server-name)|(?:registry|repository)-\w+|burst-limit|qps|tiller-namespace|color)$/
+  /^(?:values|namespace|output(?:-dir)?|show-only|api-versions|kube-version|labels|set(?:-\w+)?|version|repo|timeout|description|history-max|name|name-template|username|password|keyring|(?:ca|cert|key)-file|post-renderer(?:-args)?|kubeconfig|kube-(?:context|apiserver|as-\w+|ca-file|token|tls-server-name)|(?:registry|repository)-\w+|burst-limit|qps|tiller-namespace|color)$/
 
 /** Whether a word is a variable for flags, judging by the values that the file gives it. */
 function hasFlags(text: string, symbols: Symbols): boolean {

@@ -81,7 +81,7 @@ export function runForeignCode(pieces: readonly CodePiece[], text: string, file:
   const before = run.calls.length
   for (const { code, span, condition } of pieces)
     scope.isolate(() => {
-      scope.set(CONDITION, condition)
+      scope.set(CONDITION, condition ?? '')
       for (const [, name = ''] of code.matchAll(/\$\{?([A-Za-z_]\w*)/g)) scope.set(name, read(name))
       const plain = code
         .replace(/`[^`]*`/g, PLACEHOLDER)

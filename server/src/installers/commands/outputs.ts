@@ -4,6 +4,7 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { listKeysOfValues } from '../other-tools/keys.ts'
 import type { Unknown } from '../plan.ts'
+import { blankCommentLines } from '../unevaluated-text.ts'
 import { childAt, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import type { HelmCall, Run } from './programs.ts'
 import { applies, editsInPlace } from './programs.ts'
@@ -49,6 +50,20 @@ export function findEarlierWrite(file: ChartFile, call: HelmCall, start: string,
 
 const ONLY_DEFINITIONS = /CustomResourceDefinition|(?<!--include-|--skip-)crds\b/
 
+function addApplied(call: HelmCall | undefined, { calls }: Run): void {
+  if (call && !calls.includes(call) && !ONLY_DEFINITIONS.test(call.words.join(' '))) calls.push(call)
+}
+
+/** Finds the "helm template" whose output is in a variable, a file or a folder. */
+function findRendered(word: string, { rendered }: Run, scope: Scope): HelmCall | undefined {
+  if (rendered.size === 0) return undefined
+  const path = `${toAbsoluteInShell(word, scope)}/`
+  return (
+    rendered.get(scope.symbols.sole(word)?.key ?? '') ??
+    [...rendered].find(([output]) => path.startsWith(`${output}/`))?.[1]
+  )
+}
+
 /** The output of "helm template" is a release if it is applied. Returns what the next command of a pipeline reads. */
 export function followOutput(
   piped: HelmCall | undefined,
@@ -57,14 +72,25 @@ export function followOutput(
   run: Run,
   scope: Scope,
 ) {
-  // A filter can leave any part of the output.
-  if (!applies(program, words))
-    return piped && program !== 'tee'
-      ? { ...piped, words: [...piped.words, '--show-only', [program, ...words].join(' ')] }
-      : piped
-  for (const path of words.map(word => word.replace(/^(?:-f|--filename)=?/, ''))) {
-    const call = path === '-' ? piped : run.rendered.get(toAbsoluteInShell(path, scope))
-    if (call && !ONLY_DEFINITIONS.test(call.words.join(' '))) run.calls.push(call)
+  const named = words.flatMap(word => findRendered(word.replace(/^(?:-f|--filename)=?/, ''), run, scope) ?? [])
+  if (applies(program, words)) {
+    for (const call of [...named, ...(words.some(word => /^(?:-f|--filename=)?-$/.test(word)) ? [piped] : [])])
+      addApplied(call, run)
+    return undefined
   }
-  return undefined
+  const call = piped ?? named[0]
+  if (!call || /^(?:tee|cat|echo|printf)$/.test(program)) return call
+  // A filter can leave any part of the output.
+  return { ...call, words: [...call.words, '--show-only', [program, ...words].join(' ')] }
+}
+
+/** Another rule or piece of the same file can apply what this one has saved. */
+export function addAppliedOutputs(file: ChartFile, run: Run): void {
+  const lines = run.rendered.size > 0 ? blankCommentLines(file.text()).split('\n') : []
+  const commands = lines
+    .map(line => line.split(/[\s"'=]+/))
+    .filter(words => words.includes('kubectl') && applies('kubectl', words))
+  const steps = new Set(commands.flat().flatMap(word => word.split('/')))
+  for (const [path, call] of run.rendered)
+    if (steps.has(fileNameOfPath(path)) || steps.has('$<') || steps.has('$^')) addApplied(call, run)
 }

@@ -54,9 +54,8 @@ export const listCallers = memoizeByObject((files: InstallerFiles) =>
 const mayRunMakeIn = (file: ChartFile, folder: string, { root }: InstallerFiles): boolean =>
   folder.length <= root.length ? !isMakefile(file) : file.text().includes(fileNameOfPath(folder))
 
-/** What follows an equals sign can be a secret in --set. */
-const nameAfter = (value: string): string =>
-  (!value.includes('=') && /\w+(?:-\w+)*$/.exec(toSuffix(value))?.[0]) || 'called'
+/** The suffix of a run without a caller. */
+export const BY_HAND = 'default'
 
 /** Each caller is a way to run the job, and so is a call by hand. They are only told apart if a name, a path or a flag needs that. */
 export function readPassed(callers: readonly Caller[], symbols: Symbols): [name: string, value: string][] {
@@ -67,8 +66,13 @@ export function readPassed(callers: readonly Caller[], symbols: Symbols): [name:
       value ?? symbols.variable(name),
     ])
   return [...new Set(callers.flatMap(({ variables }) => [...variables.keys()]))].map(name => {
-    const suffixes = [...callers.map(({ variables }) => nameAfter(variables.get(name) ?? '')), 'default']
-    const options = suffixes.map((suffix, at) => ({ suffix, choices: { caller: `${at}` } }))
+    // A value can be a secret, so it is only in a target's name if the release shows it anyway.
+    const ofCallers = callers.map(({ variables }) => ({
+      suffix: /^\w[\w-]*$/.exec(toSuffix(variables.get(name) ?? ''))?.[0] ?? 'called',
+      safeSuffix: 'called',
+      mayAddFlags: true,
+    }))
+    const options = [...ofCallers, { suffix: BY_HAND }].map((each, at) => ({ ...each, choices: { caller: `${at}` } }))
     return [name, symbols.create({ key: `$${name}`, title: `$${name}`, branches: [], split: { options } })]
   })
 }

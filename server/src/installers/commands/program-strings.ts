@@ -2,14 +2,15 @@
 
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { HELM_COMMAND } from './programs.ts'
+import { HELM_COMMAND, RUNNER } from './programs.ts'
 
 const TOKEN =
   /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|[frb]{0,2}(?:"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)|`(?:[^`\\]|\\[\s\S])+`(?<!\s`)|"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?)|[\w.]+|\n|[^\s\\]/g
 const STRING = /^[frb]{0,2}("""|'''|"|'|`)([\s\S]*?)\1$/
 /** The fields of f-strings, of format() and of the operator %. */
 const FIELD = /(?<![$])#?\{[\w.[\]"']*\}|%(?:\(\w+\))?[sd]/g
-const MESSAGE = /echo|print|puts|log|debug|info|warn|error|exception|exit|fail|help|description|message/i
+const MESSAGE =
+  /echo|print|puts|log|debug|info|warn|error|exception|exit|fail|help|description|message|hint|usage|example|instruction/i
 
 interface Token {
   text: string
@@ -83,7 +84,8 @@ function canGrow(before: readonly Token[], [closing, next]: readonly Token[]): b
 /** A docstring or a message runs nothing. */
 function isProse(token: Token, before: readonly Token[], isInBrackets: boolean): boolean {
   const isDocstring = /^r?(?:"""|''')/.test(token.text) && !isInBrackets && (before.at(-1)?.text ?? '\n') === '\n'
-  return isDocstring || MESSAGE.test(before.findLast(({ text }) => !'(='.includes(text))?.text ?? '')
+  const name = before.findLast(({ text }) => !'(='.includes(text))?.text ?? ''
+  return isDocstring || (MESSAGE.test(name) && !RUNNER.test(name.slice(name.lastIndexOf('.') + 1)))
 }
 
 /** Without `hasVariables`, no later code can append to a string. */

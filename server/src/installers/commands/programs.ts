@@ -14,7 +14,7 @@ export interface HelmCall {
   folder: string
   origin: Origin
   guards: Scope['guards']
-  /** The condition of another language that it may depend on. */
+  /** In another language, the condition that it may depend on, or "". */
   condition: string | undefined
   /** HELM_NAMESPACE, if the file sets it. */
   namespace: string | undefined
@@ -37,7 +37,7 @@ export interface Run {
   symbols: Symbols
   paths: Paths
   calls: HelmCall[]
-  /** The calls of "helm template", by the absolute path of their output. */
+  /** The calls of "helm template", by the absolute path of their output, or by the key of the value that has it. */
   rendered: Map<string, HelmCall>
   packaged: PackagedChart[]
   repositories: Map<string, string>
@@ -91,7 +91,11 @@ export const HELM_COMMAND =
 const MESSAGE =
   /echo|print|log|info|warn|err|fail|fatal|die|debug|note|msg|message|usage|say|grep|sed|awk|^(?:cat|tee|read|git|gh|Write-\w+)$|^[A-Z][a-z]*$|[.:,)]$/
 
-export const mayRunArguments = (program: string): boolean => !MESSAGE.test(program)
+/** As in log_and_run and runOrFail. */
+export const RUNNER = /run(?!time|ning)|exec|call|spawn|system|retry|cmd|command/i
+
+export const mayRunArguments = (program: string): boolean =>
+  !MESSAGE.test(program) || (/[_-]|[a-z][A-Z]/.test(program) && RUNNER.test(program))
 
 /** The name of a program. A variable such as $HELM stands for its program, even if a command looks up its path. */
 export function nameProgram(word: string, symbols: Symbols): string {

@@ -69,11 +69,11 @@ function splitByBranches(texts: readonly string[], symbols: Symbols): Split | un
   const { split, branches } =
     texts.flatMap(text => symbols.list(symbols.withDefaults(text))).find(value => value.split) ?? {}
   if (!split || split.isEager) return split
-  const options = split.options.map(({ suffix, choices }, arm) => {
+  const options = split.options.map(({ suffix, ...option }, arm) => {
     const branch = branches?.[arm] ?? ''
     // What follows an equals sign can be a value of --set.
     const value = branch.includes('=') ? '' : toSuffix(branch)
-    return { choices, suffix: /^(?:then|else|true|\d)$/.test(suffix) && /^[\w.-]+$/.test(value) ? value : suffix }
+    return { ...option, suffix: /^(?:then|else|true|\d)$/.test(suffix) && /^[\w.-]+$/.test(value) ? value : suffix }
   })
   return { options }
 }

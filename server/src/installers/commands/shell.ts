@@ -3,6 +3,7 @@
 import type { AndOr, Case, Command, CompoundList, For, If, ParsedScript, Statement, While } from 'unbash'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { matchPattern, type TestContext, testExpression, testWords } from './conditions.ts'
+import { parseArguments } from './flags.ts'
 import { Flow } from './flow.ts'
 import { followOutput, noteEdits, noteWrite } from './outputs.ts'
 import { rootOf } from './paths.ts'
@@ -50,7 +51,8 @@ export class Shell implements TestContext {
   private output: string | undefined
   private shifted = 0
   private hasUnknownCommand = false
-  /** The "helm template" whose output the current command of a pipeline reads. */
+  /** The "helm template" whose output the last command has printed, and that which the current one reads. */
+  private printed: HelmCall | undefined
   private piped: HelmCall | undefined
 
   constructor(run: Run, scope: Scope) {
@@ -101,7 +103,11 @@ export class Shell implements TestContext {
   capture(script: ParsedScript): string | undefined {
     this.output = undefined
     this.flow.inSubshell(() => this.runList(script))
-    return this.output
+    if (!this.printed) return this.output
+    const output = this.scope.symbols.computed(`${this.script?.id} output ${script.pos}`)
+    this.run.rendered.set(this.scope.symbols.sole(output)?.key ?? '', this.printed)
+    this.printed = undefined
+    return output
   }
 
   private runList({ commands }: CompoundList | ParsedScript): Condition {
@@ -137,8 +143,10 @@ export class Shell implements TestContext {
           return node.prefixes.some(({ type }) => type === 'Negation')
             ? negate(this.runNode(first))
             : this.runNode(first)
-        this.piped = undefined
-        for (const command of node.commands) this.flow.inSubshell(() => this.runNode(command))
+        for (const command of node.commands) {
+          this.flow.inSubshell(() => this.runNode(command))
+          this.piped = this.printed
+        }
         this.piped = undefined
         break
       }
@@ -267,7 +275,15 @@ export class Shell implements TestContext {
     return true
   }
 
+  private listInputs({ redirects }: Command): string[] {
+    if (this.run.rendered.size === 0) return []
+    return redirects.flatMap(each =>
+      'target' in each && each.target && /^<(?:<<)?$/.test(each.operator) ? expandText(each.target, this) : [],
+    )
+  }
+
   private runCommand(node: Command): Condition | undefined {
+    this.printed = undefined
     const assignments = node.prefix.filter(item => item.type === 'Assignment')
     if (!node.name) {
       for (const assignment of assignments) assign(assignment, this)
@@ -308,7 +324,7 @@ export class Shell implements TestContext {
     run.onCommand?.([first, ...words], scope.get('PWD') ?? '')
     const program = nameProgram(first, scope.symbols)
     if (program === 'helm') return this.runHelm(words, node)
-    this.piped = followOutput(this.piped, program, words, run, scope)
+    this.printed = followOutput(this.piped, program, [...words, ...this.listInputs(node)], run, scope)
     if (mayRunArguments(program)) this.runInnerCode(words, node)
     if (createsCluster(program, words)) run.createsCluster = true
     noteEdits(program, words, run, scope)
@@ -347,15 +363,18 @@ export class Shell implements TestContext {
         namespace: scope.get('HELM_NAMESPACE'),
         writes: run.writes.length,
       }
-      const saved = node.redirects.find(
-        each => each.type === 'Redirect' && /^>>?$/.test(each.operator) && !each.descriptor,
-      )
-      if (words[at] !== 'template') run.calls.push(call)
-      else if (saved?.type === 'Redirect' && saved.target)
-        run.rendered.set(toAbsoluteInShell(expandText(saved.target, this), scope), call)
-      else this.piped = call
+      if (words[at] === 'template') this.noteOutput(call, node)
+      else run.calls.push(call)
     }
     return /^(?:add|update|build)$/.test(words[at + 1] ?? '') || undefined
+  }
+
+  private noteOutput(call: HelmCall, { redirects }: Command): void {
+    const saved = redirects.find(each => each.type === 'Redirect' && /^>>?$/.test(each.operator) && !each.descriptor)
+    const folder = parseArguments(call.words, this.scope.symbols).flags.find(({ name }) => name === 'output-dir')?.value
+    const path = folder ?? (saved?.type === 'Redirect' && saved.target ? expandText(saved.target, this) : undefined)
+    if (path === undefined) this.printed = call
+    else this.run.rendered.set(toAbsoluteInShell(path, this.scope).replace(/\/$/, ''), call)
   }
 
   private runBuiltin(program: string, words: readonly string[]): Condition | undefined {

@@ -95,6 +95,8 @@ function expandPart(part: WordPart, context: WordContext, isSplit: boolean): str
     }
     case 'ParameterExpansion':
       return split(symbols.budget.nest(() => expandParameter(part, context)))
+    case 'ProcessSubstitution':
+      return (/\bhelm\b/i.test(part.text) && part.script && context.capture(part.script)) || symbols.computed(part.text)
     case 'CommandExpansion':
       return split((part.script && context.capture(part.script)) ?? symbols.computed(part.text))
     case 'BraceExpansion':

@@ -14,11 +14,14 @@ export const CREATES_CLUSTER =
 
 /** Many manifests have the word Helm in a label, and are not worth parsing. */
 export const HELM_IN_YAML =
-  /helm\w{0,9}[)}"',]*[\s\\]+(?:-.{0,200}?[\s\\]+|secrets )?["']?(?:install|upgrade)\b|helm template .{0,500}\| *kubectl|\bhelm["']?\s+(?:args:\s+)?[-[] ?["']?(?:install|upgrade)|HelmDeploy@|[-_]helm[-_]chart:/i
+  /helm\w{0,9}[)}"',]*[\s\\]+(?:-.{0,200}?[\s\\]+|secrets )?["']?(?:install|upgrade)\b|helm template .{0,500}\| *kubectl|\bhelm(?:["']?\s+|[\s\S]{0,200}?args:\s+)[-[] ?["']?(?:install|upgrade)|HelmDeploy@|[-_]helm[-_]chart:/i
 
 /** The fields that have text for people. Any other field can have code. */
 const PROSE_FIELD =
-  /name$|title|desc|summary|message|msg|placeholder|help|usage|example|note|comment|readme|doc|text|body|label|prompt|answer|annotations|^(?:it|value|data|default|content)$/i
+  /name$|title|desc|summary|message|msg|placeholder|help|usage|example|note|comment|readme|doc|text|body|label|prompt|answer|annotations|install.?command|^(?:it|value|data|content)$/i
+
+/** The key of a list can also be the name of a task, such as "default" or "docs". */
+const PROSE_LIST = /example|usage|notes|help|description|instruction/i
 
 type ReadInput = (...names: string[]) => string
 
@@ -112,7 +115,10 @@ export function listCodeOfMapping(mapping: MappingNode): CodePiece[] {
     const words = toArguments((...names) => names.map(name => readField(inputs, name)).find(Boolean) ?? '')
     return { code: ['helm', ...words].join(' ').replaceAll('\n', ' '), span: mapping }
   })
-  const fields = fieldsOf(mapping).all.filter(({ key }) => !PROSE_FIELD.test(key))
+  const isParameter = fieldOf(mapping, 'description') !== undefined || fieldOf(mapping, 'type') !== undefined
+  const fields = fieldsOf(mapping)
+    .all.filter(({ key, value }) => !(deref(value)?.type === 'sequence' ? PROSE_LIST : PROSE_FIELD).test(key))
+    .filter(({ key }) => key !== 'default' || !isParameter)
   const isForHelm = ['name', 'image'].some(key => readField(mapping, key).includes('helm'))
   return [...ofSteps, ...fields.flatMap(({ value }) => listCodeOfField(value, isForHelm))].filter(({ code }) =>
     HELM_COMMAND.test(code),

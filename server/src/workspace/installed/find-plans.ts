@@ -19,6 +19,7 @@ import { folderPath, joinPath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { isSamplePath, type TestDataSettings } from '../project/test-data.ts'
 import { isEnabled, type Target } from '../targets/target.ts'
+import { withoutImageTags } from './image-tags.ts'
 import { loadInstalledArchive } from './installed-archives.ts'
 import {
   buildPlan,
@@ -142,6 +143,7 @@ function* readPlans(
     })
     .filter(({ name, alternatives = name, createsCluster }) => !createsCluster && !isSamplePath(alternatives, settings))
     .filter(({ file }) => !isIgnored?.(fileAt(file.path)?.uri ?? ''))
+    .map(plan => withoutImageTags(plan, view))
     .map(plan => (settings.skipsOtherCharts ? withOnlyCharts(plan, charts.folders) : plan))
 }
 

@@ -15,11 +15,19 @@ import { listAccessReaders } from '../charts/policy-lines.ts'
 /** As in `helm.Release(` and `new HelmChart(`. */
 const HELM_LIBRARY = /helm\w*(?:\.\w+)*\(/i
 
-/** A program that creates a cluster is a test. In a loaded one, each helm command was read, or is only a message. */
+/** The strings of a loaded program were searched. It can still use a library, or build a command in a way that is not followed. */
+function hidesCommand(path: string, text: string): boolean {
+  const codes = listCodePieces(text, path).map(({ code }) => code)
+  if (codes.some(code => /\b(?:install|upgrade)\b/.test(code))) return false
+  return HELM_LIBRARY.test(text) || (codes.length > 0 && /["'](?:install|upgrade|(?:kubectl )?apply)\b/.test(text))
+}
+
+/** A program that creates a cluster is a test. */
 export const isUnevaluatedProgram = (path: string, text: string): boolean =>
   isCodeFileName(path) &&
-  (isProgramFileName(path) ? HELM_LIBRARY.test(text) && listCodePieces(text, path).length === 0 : /helm/i.test(text)) &&
-  !CREATES_CLUSTER.test(text)
+  /helm/i.test(text) &&
+  !CREATES_CLUSTER.test(text) &&
+  (!isProgramFileName(path) || hidesCommand(path, text))
 
 const listWords = (text: string): string[] => blankCommentLines(text).match(/[\w-]+/g) ?? []
 
@@ -39,7 +47,7 @@ export function setsValue(text: string, argument: string): boolean {
 /** Finds a key that a changed line names, and that a role or policy reads in a chart whose folder the program names. */
 export function findChangedKey(texts: Versions<string>, charts: Charts): string | undefined {
   const code = mapVersions(version => blankCommentLines(texts[version]))
-  const lines = mapVersions(version => new Set(code[version].split('\n').map(line => line.trim())))
+  const lines = mapVersions(version => new Set(code[version].split(/\n|--set\b/).map(line => line.trim())))
   const changedLines = VERSIONS.flatMap(version =>
     [...lines[version]].filter(line => !lines[otherVersion(version)].has(line)),
   )
