@@ -4,6 +4,7 @@
  */
 
 import { fileNameOfPath, toTypedPath } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
@@ -28,8 +29,7 @@ const EXPRESSION_OR_VARIABLE = new RegExp(String.raw`${EXPRESSION.source}|\$\{?\
 /** The names by which PowerShell, cmd, just, Ansible, Task and Terraform give a file its own folder. */
 const OWN_FOLDER = /^(?:PSScriptRoot|dp0|justfile_directory|playbook_dir|TASKFILE_DIR|module)$/i
 
-const countAssignments = (name: string, text: string): number =>
-  text.split(/(?<![\w.,-]|--set )(\w+) *[+:]?=/).filter((word, at) => at % 2 === 1 && isSameName(word, name)).length
+const ASSIGNED_NAME = /\b(?<![.,-]|--set )\w+(?= *[+:]?=)/g
 
 const isSameName = (a: string | undefined, b: string): boolean => a?.toLowerCase() === b.toLowerCase()
 
@@ -40,7 +40,7 @@ const DEFINITION =
 /** The value of a name that a text assigns once. A caller may still change it, so it is only a default. */
 function findDefault(name: string, text: string): string | undefined {
   const [first, second] = [...text.matchAll(DEFINITION)].filter(match => isSameName(match[1] ?? match[3], name))
-  if (!first || second || countAssignments(name, text) > 1) return undefined
+  if (!first || second) return undefined
   const { 0: start, 2: operator, 4: rest = '' } = first
   const [, quoted, bare = ''] = /^\s*(?:value:|default:)? *(?:["']([^\s"']+)["']|([\w./\\-]+)"?),?\s*$/.exec(rest) ?? []
   // In a program, a bare word is another variable.
@@ -54,11 +54,13 @@ const SHARES_ENVIRONMENT = /\.(?:ps1|cmd|bat)\b/
 /** Creates the function that replaces the expressions in some code of `text`. */
 function createExpander(text: string, scope: Scope) {
   const { symbols } = scope
-  const defaultOf = memoize((name: string) => findDefault(name, text))
+  const assignments = groupBy(text.match(ASSIGNED_NAME) ?? [], name => name.toLowerCase())
+  const countAssignments = (name: string) => assignments.get(name.toLowerCase())?.length ?? 0
+  const defaultOf = memoize((name: string) => (countAssignments(name) > 1 ? undefined : findDefault(name, text)))
   let count = 0
   function read(name: string, depth = 0): string {
     if (OWN_FOLDER.test(name)) return `${HERE}/`
-    const inherited = countAssignments(name, text) > 0 ? undefined : scope.get(name)
+    const inherited = countAssignments(name) > 0 ? undefined : scope.get(name)
     if (inherited !== undefined) return SHARES_ENVIRONMENT.test(text) ? symbols.variable(name, inherited) : inherited
     const fallback = depth < 3 ? defaultOf(name) : undefined
     return symbols.variable(name, fallback && expand(fallback, EXPRESSION_OR_VARIABLE, depth + 1))

@@ -1,7 +1,8 @@
 /** Finds shell code in the YAML of tools without a reader, such as Azure Pipelines, CircleCI, Task and Ansible. */
 
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
-import { parseStream } from '../../yaml/parse/stream.ts'
+import { cutDocuments } from '../../yaml/parse/cut.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { listMappings } from '../../yaml/walk.ts'
@@ -128,7 +129,9 @@ export function listCodeOfMapping(mapping: MappingNode): CodePiece[] {
 const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.end <= outer.end
 
 export function listCodeOfYaml(text: string): CodePiece[] {
-  return parseStream(hideTemplates(text)).documents.flatMap(({ document, offset }) => {
+  return [...cutDocuments(text)].flatMap(({ start: offset, end }) => {
+    if (!HELM_IN_YAML.test(text.slice(offset, end))) return []
+    const document = parseDocument(hideTemplates(text.slice(offset, end)), { templates: true })
     const mappings = listMappings(document.root)
     const testJobs = (CREATES_CLUSTER.test(document.text) ? mappings : [])
       .flatMap(mapping => fieldsOf(mapping).all.filter(({ key }) => /^(?:steps|cmds|commands|script)$/.test(key)))
