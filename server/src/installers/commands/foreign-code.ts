@@ -9,7 +9,8 @@ import { memoize } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { blankCommentLines, describeWithDefinitions } from '../unevaluated-text.ts'
+import { blankCommentLines, describeWithDefinitions, splitLogicalLines } from '../unevaluated-text.ts'
+import { mayHaveCommands } from './callers.ts'
 import { listGuardedPieces } from './code-pieces.ts'
 import { parseArguments } from './flags.ts'
 import { placeCall } from './foreign-charts.ts'
@@ -18,7 +19,7 @@ import type { HelmCall, Job, Run } from './programs.ts'
 import { Scope } from './scope.ts'
 import { parseEmbeddedScript } from './script.ts'
 import { CONDITION, Shell } from './shell.ts'
-import { HERE, isKnown, START } from './symbols.ts'
+import { HERE, isKnown, nameVariable, START } from './symbols.ts'
 
 /** {{ a }}, ${{ a }}, ${a.b}, $(a), $[[ a ]], $env:A, $a.b, << a.b >> and %A%. The shell reads $A and ${A} by itself. */
 const EXPRESSION =
@@ -128,12 +129,34 @@ export function runForeignStep(text: string, path: string, file: ChartFile, span
     run.passed.push({ title: 'a step that is not a shell script', text: scope.describeWith(text) })
 }
 
+/** A variable of a pipeline can be defined in any file of variables, as in Ansible's group_vars. */
+function noteOtherDefinitions(file: ChartFile, run: Run): void {
+  const values = run.calls.flatMap(({ words }) => words.flatMap(word => run.symbols.list(word)))
+  const names = new Set(values.map(nameVariable))
+  if (names.size === 0 || !/\.ya?ml$/.test(file.path)) return
+  for (const source of run.paths.files.files) {
+    if (
+      source === file ||
+      !/var[^/]*(?:\/.*)?\.ya?ml$|defaults\/[^/]*\.ya?ml$/.test(source.path) ||
+      !mayHaveCommands(source)
+    )
+      continue
+    const lines = splitLogicalLines(source.text()).filter(line =>
+      names.has(/^[ -]*(?:name: +)?(\w+)/.exec(line)?.[1] ?? ''),
+    )
+    if (lines.length === 0) continue
+    run.inputs.add(source)
+    run.passed.push({ title: `a variable in ${fileNameOfPath(source.path)}`, text: lines.join('\n') })
+  }
+}
+
 export function listForeignJobs(file: ChartFile): Job[] {
   const pieces = listGuardedPieces(file.text(), toTypedPath(file))
   const evaluate = (run: Run) => {
     const scope = new Scope(run.symbols)
     scope.set('PWD', START)
     runForeignCode(pieces, file.text(), file, scope, run)
+    noteOtherDefinitions(file, run)
     run.createsCluster = false
   }
   return pieces.length > 0 ? [{ name: file.path, evaluate }] : []
