@@ -24,6 +24,8 @@ const KNOWN_DIFFERENCES = {
     'explain/failing-builds/replace-after-the-last-item': GAP_IN_OTHER_NAMESPACE,
     'explain/outside-files/guard-overlay-beside-a-configured-target':
       'the list is about the configured target, and says so',
+    'explain/outside-files/other-environment-names-its-files-differently':
+      'only explain has a row for a copy of the account without any binding',
   },
   reach: {
     'allow/network-policy/one-policy-for-each-rule': FILES_IN_KUBE_SYSTEM,

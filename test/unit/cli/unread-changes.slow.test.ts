@@ -192,7 +192,7 @@ const rows: Record<string, Row> = {
   'a values file of Argo CD outside PATH': {
     before: { 'deploy/shop.yaml': APPLICATION, ...chart('deploy/shop'), 'envs/prod.yaml': 'user: ann' },
     after: { 'envs/prod.yaml': 'user: eve', 'envs/dev.yaml': 'user: eve' },
-    notCompared: ['envs/prod.yaml'],
+    isCompared: true,
   },
   'a dependency outside PATH': {
     before: {

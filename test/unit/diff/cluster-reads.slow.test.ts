@@ -46,12 +46,27 @@ describe('a change that depends on the cluster is not compared', () => {
   const RUNS_TEXT = { [ROLE]: role('{{ include "run" (dict "text" .Values.text "root" $) }}') }
   const afterLine = (line: string, resource: string) => ({ [ROLE]: `${line}\n${role(resource)}` })
   test.each<[string, Files, Files?]>([
-    ['an API', { [ROLE]: role(choose(HAS_API)) }],
     ['the version', { [ROLE]: role(choose('(eq .Capabilities.KubeVersion.Minor "99")')) }],
     ['a computed field', { [ROLE]: role(choose('(get .Release (print "Is" "Upgrade"))')) }],
     ['all of .Release', { [ROLE]: role(choose('(contains ":2" (toJson .Release))')) }],
     ['DNS', { [ROLE]: role('{{ getHostByName "a" | default "pods" }}') }],
     ['tpl', { [ROLE]: role('{{ tpl (print "{{ if look" "up `` `` `` `` }}secrets{{ else }}pods{{ end }}") . }}') }],
+    [
+      'an assignment',
+      afterLine('{{ $a := "secrets" }}{{ if eq .Release.Revision 1 }}{{ $a = "pods" }}{{ end }}', '{{ $a }}'),
+    ],
+    [
+      'a value that another template sets',
+      { 'templates/z.yaml': `{{ $_ := set .Values "isOn" ${HAS_API} }}` },
+      { [ROLE]: role(choose('.Values.isOn')) },
+    ],
+    ['the account of a workload', { [POD]: pod(`{{ ternary "admin" "web" ${HAS_API} }}`, 'a') }],
+  ])('%s', (_, changes, before = {}) =>
+    assert.match(summarize(before, changes).join('\n'), /^\S+:\d+, which depends on other values or on the cluster$/),
+  )
+
+  test.each<[string, Files, Files?]>([
+    ['an API', { [ROLE]: role(choose(HAS_API)) }],
     ['an unchanged helper', { [ROLE]: role('{{ include "pick" . }}') }],
     [
       'an unchanged variable',
@@ -63,19 +78,12 @@ describe('a change that depends on the cluster is not compared', () => {
       afterLine(`{{ $a := ${HAS_API} }}`, choose('$a')),
       afterLine('{{ $a := false }}', choose('$a')),
     ],
-    [
-      'an assignment',
-      afterLine('{{ $a := "secrets" }}{{ if eq .Release.Revision 1 }}{{ $a = "pods" }}{{ end }}', '{{ $a }}'),
-    ],
-    [
-      'a value that another template sets',
-      { 'templates/z.yaml': `{{ $_ := set .Values "isOn" ${HAS_API} }}` },
-      { [ROLE]: role(choose('.Values.isOn')) },
-    ],
     ['a text in the values', { 'values.yaml': values(1, choose(HAS_API)) }, RUNS_TEXT],
-    ['the account of a workload', { [POD]: pod(`{{ ternary "admin" "web" ${HAS_API} }}`, 'a') }],
-  ])('%s', (_, changes, before = {}) =>
-    assert.match(summarize(before, changes).join('\n'), /^\S+:\d+, which depends on other values or on the cluster$/),
+  ])('%s is also compared with the API', (_, changes, before = {}) =>
+    assert.match(
+      summarize(before, changes).join('\n'),
+      /^\+secrets\n\+pods\n\S+:\d+, which depends on other values or on the cluster$/,
+    ),
   )
 })
 
@@ -88,7 +96,15 @@ describe('other reads of the cluster stay quiet', () => {
     ['a Secret', { 'templates/secret.yaml': SECRET }],
     ['a Secret next to a role', { [ROLE]: role('pods') + SECRET }],
     ['an annotation', { [POD]: pod('web', '{{ randAlpha 5 }}') }],
-    ['the version of an API', { [ROLE]: role('pods').replace('/v1', `/{{ ternary "v2" "v1" ${HAS_API} }}`) }],
+    [
+      'the version of an API',
+      {
+        [ROLE]: role('pods').replace(
+          '/v1',
+          '/{{ ternary "v1" "v1beta1" (.Capabilities.APIVersions.Has "rbac.authorization.k8s.io/v1") }}',
+        ),
+      },
+    ],
     ['a change inside an unchanged test', guarded(role('{{ $a }}')), guarded(role('pods'))],
     ['a comment', { [ROLE]: `# A\n${role(choose(HAS_API))}` }, { [ROLE]: role(choose(HAS_API)) }],
     [

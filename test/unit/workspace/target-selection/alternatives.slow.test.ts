@@ -194,10 +194,9 @@ it('Lists say which alternative has a row', () => {
     ],
   )
   const texts = textsOf({ 'db.yaml': POD, 'open.yaml': ALLOW, 'strict.yaml': DENY })
-  assert.match(
-    reach(texts, { workload: 'shop/db' }).notes.join(),
-    /^This list is for db\.yaml, open\.yaml\. Not shown: strict\.yaml$/,
-  )
+  const { installation, verdicts } = reach(texts, { workload: 'shop/db' })
+  assert.match(installation ?? '', /open\.yaml/)
+  assert.match(JSON.stringify(verdicts.flatMap(({ deniedElsewhere = [] }) => deniedElsewhere)), /strict\.yaml/)
 })
 
 it('A role and its binding can both be disabled', () => {
