@@ -76,7 +76,7 @@ const PROGRAM =
 /** A program whose strings are searched for commands, such as a Jenkinsfile. Python keeps the packages of a virtual environment in site-packages. */
 export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
 
-/** Source code that is no test. Most of it is not loaded. */
+/** Matches source files, except tests and type declarations. A snapshot only has those of `isProgramFileName`. */
 export const isCodeFileName = (path: string): boolean =>
   /(?<![._](?:test|spec|d))\.(?:[cm]?[jt]s|py|go|groovy|rb|nu|nix|pl|php|lua|cs|java|kts?)$/.test(path) &&
   !/site-packages[/\\]/.test(path)

@@ -87,15 +87,21 @@ export interface Job {
 export const HELM_COMMAND =
   /helm\b[\s\S]{0,500}?(?:\b(?:install|upgrade|template)\b|\ue000)|helm\w+\W+(?:install|upgrade)\b/i
 
-/** A program that shows its arguments, or a word of a sentence. Any other program may run its arguments. */
-const MESSAGE =
-  /echo|print|log|info|warn|err|fail|fatal|die|debug|note|msg|message|usage|say|grep|sed|awk|^(?:cat|tee|read|git|gh|Write-\w+)$|^[A-Z][a-z]*$|[.:,)]$/
+/** A word in the name of a program that shows its arguments, as in log_info. It must be whole, because with_login runs them. */
+const MESSAGE_WORD =
+  /^(?:\w*echo\w*|print\w*|log(?:ger|info|warn|error)?|info|warn(?:ing)?|err(?:or)?|fail|fatal|die|debug|note|msg|message|usage|say|[ef]?grep|g?sed|g?awk)$/i
+
+/** Another program that does not run its arguments, or a word of a sentence. */
+const NO_WRAPPER = /^(?:cat|tee|read|git|gh|Write-\w+)$|^[A-Z][a-z]*$|[.:,)]$/
 
 /** As in log_and_run and runOrFail. */
 export const RUNNER = /run(?!time|ning)|exec|call|spawn|system|retry|cmd|command/i
 
-export const mayRunArguments = (program: string): boolean =>
-  !MESSAGE.test(program) || (/[_-]|[a-z][A-Z]/.test(program) && RUNNER.test(program))
+export function mayRunArguments(program: string): boolean {
+  const words = program.split(/[_:.-]+|(?<=[a-z])(?=[A-Z])/)
+  if (words.length > 1 && RUNNER.test(program)) return true
+  return !NO_WRAPPER.test(program) && !words.some(word => MESSAGE_WORD.test(word))
+}
 
 /** The name of a program. A variable such as $HELM stands for its program, even if a command looks up its path. */
 export function nameProgram(word: string, symbols: Symbols): string {
