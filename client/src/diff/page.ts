@@ -1,5 +1,6 @@
-import { formatFileLine, isTargetEvident, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
-import type { DiffLocation } from '../../../server/src/api/diff.ts'
+import { formatFileLine } from '../../../server/src/api/answer-notes.ts'
+import type { ChangedLine } from '../../../server/src/api/diff.ts'
+import { distinguishTargets, isTargetEvident } from '../../../server/src/api/target-names.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
@@ -13,19 +14,22 @@ export function renderDiffPage(
   title: string,
   { totals, limits, blocks, uncertainBlocks, notes }: DiffResult,
   nonce: string,
-  findFile: (location: DiffLocation) => { path: string; uri: string },
+  findFile: (location: ChangedLine) => { path: string; uri: string },
 ): string {
-  const linkTo = (location: DiffLocation): SentencePart => {
+  const linkTo = (location: Required<Pick<ChangedLine, 'range'>> & ChangedLine): SentencePart => {
     const { path, uri } = findFile(location)
     return { text: formatFileLine(path, location.range), place: { uri, range: location.range } }
   }
-  const listHtml = ({ label, items }: NonNullable<Block['list']>) => {
-    const names = items.map(({ name, location }) => sentencePartHtml({ ...(location && linkTo(location)), text: name }))
-    return `<p>${escapeXml(label)}: ${names.join(', ')}</p>`
+  const omissionHtml = ({ text, omission }: Line) => {
+    const place = omission?.changedLine
+    const link =
+      place &&
+      (place.range ? sentencePartHtml(linkTo({ ...place, range: place.range })) : escapeXml(findFile(place).path))
+    return `<p class="change"><span>?</span> <span>${[link, escapeXml(text)].filter(Boolean).join(' ')}</span></p>`
   }
-  const blockHtml = ({ location, targets, lines, list }: Block) => {
-    // A file that is in no target has the target "".
-    const targetTitles = targets.filter(target => target !== '').map(titleOfTarget)
+  const blockHtml = ({ location, targets, lines, doubt }: Block) => {
+    if (doubt !== undefined) return [...lines.map(omissionHtml), `<p class="notes">${escapeXml(doubt)}</p>`]
+    const targetTitles = distinguishTargets(targets.filter(target => target !== ''))
     const namesTargets = targetTitles.length > 0 && !isTargetEvident(targets, location && findFile(location).path)
     const cause = [
       location && `${escapeXml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
@@ -34,11 +38,7 @@ export function renderDiffPage(
         `from ${escapeXml(location.release.object)} at ${sentencePartHtml(linkTo(location.release))}`,
       namesTargets && escapeXml(`for ${targetTitles.join(', ')}`),
     ].filter(Boolean)
-    return [
-      cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`,
-      ...lines.map(lineHtml),
-      list && listHtml(list),
-    ]
+    return [cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`, ...lines.map(lineHtml)]
   }
   const sectionHtml = (sectionBlocks: readonly Block[], tag: 'h2' | 'h3') =>
     [...groupBy(sectionBlocks, ({ titles }) => titles.map(escapeXml).join('<br>'))].flatMap(([heading, alike]) => [

@@ -3,10 +3,10 @@ import {
   formatHeadline,
   formatHolderName,
   formatSource,
-  formatTargetNames,
   SIGNS,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
+import { formatTargetNames } from '../../../server/src/api/target-names.ts'
 import { capitalize, listFirstNames } from '../../../server/src/base/wording.ts'
 import type { Answers, ExplainResult } from '../../../server/src/lsp/protocol.ts'
 

@@ -3,7 +3,8 @@
  * collapsed.
  */
 
-import { RESULT_OF_WORD, SIGNS, TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/answer-notes.ts'
+import { RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/target-names.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import { DOWNLOAD } from '../download/texts.ts'

@@ -3,8 +3,8 @@
  * application. The command line and the editor client share them.
  */
 
-import { titleOfTarget } from './answer-notes.ts'
 import type { Explanation, InstallationTable, TableRow } from './explanation.ts'
+import { titleOfTarget } from './target-names.ts'
 
 /** Finds the table row of an installation, by default of the shown one. */
 export const findTableRow = ({ table, shown }: InstallationTable, name = shown?.name): TableRow | undefined =>

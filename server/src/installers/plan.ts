@@ -37,6 +37,8 @@ export interface InstallPlan {
   file: ChartFile
   /** The paths of the further files that decide it, such as the bases of a helmfile and its templates for values. */
   inputs: readonly string[]
+  /** Those of `inputs` that only reach objects which decide no request, such as a certificate in a Secret. */
+  passiveInputs?: readonly string[] | undefined
   releases: readonly InstalledRelease[]
   /** The objects that it applies without a chart. */
   manifests?: readonly InstalledManifest[] | undefined
@@ -72,8 +74,8 @@ export interface InstalledRelease {
   values: readonly ValuesLayer[]
   /** The sources that can set any value, and the patches that can change any object. */
   unknown: readonly Unknown[]
-  /** It changes if a placeholder stands for something else. A diff compares it, and never prints it. */
-  placeholderSources?: string | undefined
+  /** What the placeholders in `values` stand for. `keys` are the values that have each one, if that is known. */
+  placeholderSources?: readonly Unknown[] | undefined
   /** The values file that an edit goes into. It is plain YAML, and preferably only this plan uses it. */
   editableFile?: string | undefined
   /** Identifies each branch around its command that not all releases of the plan are in. */
@@ -124,8 +126,14 @@ export interface ArchiveReference {
 }
 
 export interface Unknown {
-  /** Follows the word "from": "$VALUES_FILE", "the hook prepare". It is printed, so it has no values. */
+  /** What is unknown, without its place or its reason: "$VALUES_FILE", "the hook prepare". It is printed, so it has no values. */
   title: string
+  /** Where it is written. For invalid input, that is the place of the error. Default: the release, or else the plan's file. */
+  origin?: Origin | undefined
+  /** Why it is unknown. Default: the files do not decide its value. */
+  why?: 'missing' | 'invalid' | 'skipped' | 'not-evaluated' | 'over-limit' | undefined
+  /** The message of the parser or the evaluator, or why a file was skipped. It quotes no values. */
+  message?: string | undefined
   /** A diff compares this text, and never prints it. */
   text: string
   /** Set if only these keys and those below them can be affected: "networkPolicy.enabled". */

@@ -31,3 +31,5 @@ export const rangeOfSpan = (at: StreamDocument, span: Span): Range => ({
 /** Returns the text of a 0-based line, without its line break. */
 export const readLine = ({ text, lineStarts }: { text: string; lineStarts: readonly number[] }, line: number): string =>
   text.slice(lineStarts[line], lineStarts[line + 1]).replace(/\r?\n$/, '')
+
+export const splitLines = (text: string): string[] => text.split(/\r\n?|\n/)

@@ -1,4 +1,12 @@
-import type { AuditChange, AuditFlagChange, ConnectionChange, DriverChange, PermissionChange } from '../../api/diff.ts'
+import type {
+  AuditChange,
+  AuditFlagChange,
+  ConnectionChange,
+  DriverChange,
+  PermissionChange,
+  UncomparedChange,
+} from '../../api/diff.ts'
+import type { Doubt } from '../../api/doubt.ts'
 import type { Request } from '../../api/request.ts'
 import type { AccountUse } from '../../cluster/account-use.ts'
 import type { Cause, ObjectChanges, Version, Versions } from '../../objects/changes.ts'
@@ -35,6 +43,15 @@ export type EntryDraft<Entry> = Omit<Entry, 'target' | 'location' | 'relatedLoca
   owner?: KubernetesObject | undefined
 }
 
+/** A changed object whose effect is unknown. */
+export interface OmissionDraft extends Doubt {
+  cause: Cause
+  /** Default: the object. */
+  subject?: string | undefined
+  /** Default: what happens to the object. */
+  action?: UncomparedChange['action'] | undefined
+}
+
 export interface DiffDraft {
   permissions?: EntryDraft<PermissionChange>[]
   connections?: EntryDraft<ConnectionChange>[]
@@ -42,7 +59,7 @@ export interface DiffDraft {
   auditFlags?: EntryDraft<AuditFlagChange>[]
   drivers?: EntryDraft<DriverChange>[]
   notes?: string[]
-  notCompared?: { reason: string; cause: Cause }[]
+  notCompared?: OmissionDraft[]
   /** Absent if the comparison is exact, so that a change without entries has no effect. */
   findChangedPolicies?(): ChangedPolicy[]
 }

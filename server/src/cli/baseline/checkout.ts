@@ -11,7 +11,7 @@ import type { WorkTree } from './work-tree.ts'
 /** A changed file whose committed content is not on the disk. Its path is real and absolute. */
 export interface UnseenChange {
   path: string
-  /** Completes the sentence "FILE, which …". */
+  /** "it is not in the sparse checkout" */
   reason: string
 }
 
@@ -49,8 +49,8 @@ export function findUnseenChanges(
   )
   const convertedPaths = workTree.selectConvertedFiles(entriesDifferingOnDisk.map(([path]) => path))
   return [
-    ...omittedPaths.map(path => ({ path, reason: 'is not in the sparse checkout' })),
-    ...convertedPaths.map(path => ({ path, reason: 'Git converts when it is checked out (.gitattributes)' })),
+    ...omittedPaths.map(path => ({ path, reason: 'it is not in the sparse checkout' })),
+    ...convertedPaths.map(path => ({ path, reason: 'a filter in .gitattributes converts it' })),
   ]
 }
 

@@ -1,7 +1,7 @@
 /** Checks a group of files and, with --fix, applies, writes and reports its fixes. */
 
-import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { Problem, Severity } from '../../api/problem.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import type { SourceText } from '../../api/text.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { runSync } from '../../base/task.ts'

@@ -1,5 +1,5 @@
-import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { CheckOptions } from '../../api/problem.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { type Served, serveBuilt, serveText } from '../../features/as-served.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'

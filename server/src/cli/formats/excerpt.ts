@@ -7,11 +7,8 @@ interface Excerpt {
   carets: string
 }
 
-const LINE_BREAK = /\r\n|\r|\n/
 const SHOWN_BEFORE = 100
 const SHOWN = 160
-
-export const splitLines = (text: string): string[] => text.split(LINE_BREAK)
 
 /** The range's first line; for a very long line, the part around the start. */
 export function extractExcerpt(lines: readonly string[], { start, end }: Range): Excerpt {

@@ -5,16 +5,15 @@ import {
   formatFileLine,
   formatHeadline,
   formatProvenanceLine,
-  formatTargetNames,
   RESULT_OF_WORD,
   SIGNS,
-  titleOfTarget,
 } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../api/installations.ts'
 import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
 import { listSentences, type Sentence } from '../../api/sentences.ts'
+import { formatTargetNames, titleOfTarget } from '../../api/target-names.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { capitalize } from '../../base/wording.ts'

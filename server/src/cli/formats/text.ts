@@ -5,6 +5,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { SEVERITIES } from '../../rules/severity.ts'
+import { splitLines } from '../../yaml/lines.ts'
 import {
   type CheckReport,
   describeSkippedExpectations,
@@ -15,7 +16,7 @@ import {
 import type { NameObject } from '../input/group.ts'
 import { createPaint, type Paint } from '../terminal/color.ts'
 import { createConfidentialLineTest } from './confidential.ts'
-import { extractExcerpt, splitLines } from './excerpt.ts'
+import { extractExcerpt } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
 export function formatTextReport(report: CheckReport, { color, nameObject }: View): string {

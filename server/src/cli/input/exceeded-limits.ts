@@ -4,6 +4,7 @@ import { runSync } from '../../base/task.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { exceedsLimit, type Gap, mayAddObjects } from '../../cluster/gap.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
+import { describeGapAt } from '../../workspace/snapshot/gap-places.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { OpenGroup } from './group.ts'
 
@@ -22,7 +23,7 @@ export function failAtExceededLimits(
       .flatMap(({ path, gaps }) =>
         gaps
           .filter(gap => (exceedsLimit(gap) || needsSkippedArchive(gap, snapshot)) && mayAddObjects(gap))
-          .map(({ reason }) => `${snapshot.nameOf(path)} is incomplete without ${reason}.`),
+          .map(gap => `${snapshot.nameOf(path)} is incomplete without ${describeGapAt(gap, snapshot)}.`),
       )
   })
   const [first, ...others] = new Set(sentences)

@@ -19,9 +19,11 @@ import {
 } from '../../cluster/gap.ts'
 import { createAppliedTest } from '../../features/query/missing-sources.ts'
 import { listAllGaps, loadAllTargets } from '../../features/query/targets.ts'
+import { distinctGaps } from '../../workspace/answers/unread-sources.ts'
 import { isInsideFolder } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { describeUnlisted, listUnlistedKinds } from '../../workspace/files/unlisted.ts'
+import { describeGapAt } from '../../workspace/snapshot/gap-places.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -52,7 +54,7 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal): st
   const unlistedKinds = listUnlistedKinds(allGaps.map(({ gap }) => gap))
   const gaps = allGaps.filter(({ gap, target }) => !hasOwnMessage(gap) && !mayNeedDependency(gap, target))
   const named = gaps.find(({ gap }) => isBuildError(gap)) ?? gaps.find(({ gap }) => !gap.object)
-  const count = new Set(gaps.map(({ gap }) => gap.reason)).size - (named ? 1 : 0)
+  const count = distinctGaps(gaps.map(({ gap }) => gap)).length - (named ? 1 : 0)
   const sources = formatQuantity(count, named ? 'more source' : 'source')
   const isApplied = createAppliedTest(targets.map(({ target }) => target))
   const sentences = [
@@ -106,8 +108,8 @@ function gapsToReport(target: Target, { snapshot, group }: OpenGroup): Gap[] {
 function describe(gap: Gap, { source, path, files }: Target, { snapshot, group }: OpenGroup): string {
   const name = snapshot.nameOf(path)
   const folder = quoteForShell(name)
-  const warning = `${name} is incomplete without ${gap.reason}.`
-  if (gap.cause.type === 'missing') return `${name} is incomplete without ${gap.reason}, which is not in these files.`
+  const warning = `${name} is incomplete without ${describeGapAt(gap, snapshot)}.`
+  if (gap.cause.type === 'missing') return warning
   if (source === 'chart' && gap.cause.type === 'dependency') {
     // Building the dependencies again does not help if their archive was skipped.
     if ([...files].some(file => isArchive(file) && snapshot.project().fileAt(file)?.unreadReason)) return warning

@@ -1,7 +1,9 @@
 /** Resolves the options that define or select a target: --helm, --kustomize, --context and --target. */
 
 import { dirname, relative, resolve } from 'node:path'
+import { findTargetsByShortName } from '../../api/target-names.ts'
 import { runSync } from '../../base/task.ts'
+import { ITEMS_LIMIT, listOr, shortenList } from '../../base/wording.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import type { Target } from '../../config/targets.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
@@ -121,7 +123,7 @@ function namesIn(snapshot: Snapshot): Map<string, string> {
 }
 
 /**
- * Keeps the file groups that contain the chart or overlay that --target names, by name or path, and adds its name.
+ * Keeps the file groups that contain the chart or overlay that --target names, by name, short name or path, and adds its name.
  * A kustomization that is only part of other targets becomes the group's one target. Throws if no group has the name.
  * Without --target, keeps all groups.
  */
@@ -137,8 +139,13 @@ export function filterGroupsByTarget<T extends { snapshot: Snapshot }>(
   })
   if (matchingGroups.length > 0) return matchingGroups
   const names = groups.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
-  const [partialMatch, ...otherMatches] = names.filter(name => name.split('/').includes(targetOption))
-  const guess = findNearestWord(targetOption, names) ?? (otherMatches.length === 0 ? partialMatch : undefined)
+  const [match, ...otherMatches] = new Set(findTargetsByShortName(targetOption, names))
+  if (match !== undefined && otherMatches.length === 0) return filterGroupsByTarget(groups, match)
+  if (match !== undefined)
+    throw new CommandError(
+      `--target ${targetOption} can mean ${listOr(shortenList([match, ...otherMatches], ITEMS_LIMIT))}. Pass one of these names.`,
+    )
+  const guess = findNearestWord(targetOption, names)
   const hint = guess === undefined ? '"whichrule targets" lists them.' : `Did you mean ${guess}?`
   throw new CommandError(`no target ${targetOption} in these files or in ${CONFIG_FILE}. ${hint}`)
 }

@@ -1,9 +1,11 @@
 /**
  * Replays the requests of a log against the policies in the files, and compares each answer with the logged outcome.
  */
-import { formatHeadline, formatTargetNames } from '../../api/answer-notes.ts'
+
+import { formatHeadline } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import { formatTargetNames } from '../../api/target-names.ts'
 import type { CommandAnswers } from '../../features/query/command-answers.ts'
 import { decideCommand } from '../../features/query/overall.ts'
 import { parseServiceAccountUser } from '../../kubernetes/identities.ts'

@@ -4,9 +4,9 @@
  */
 
 import type { Allowance, AllowOptions } from '../../api/allow.ts'
-import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { TableRow } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import { quoteForShell } from '../../base/shell.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'

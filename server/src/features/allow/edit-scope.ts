@@ -21,6 +21,7 @@ import { findDisabledParts } from '../../workspace/answers/scenarios/toggles.ts'
 import { listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
 import type { Cluster } from '../../workspace/snapshot/cluster.ts'
+import { describeGapAt } from '../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import type { TargetSelection } from '../../workspace/target-selection/clusters.ts'
@@ -114,7 +115,7 @@ function toEditScope(
     hasAlternatives,
     areAllAlternativesDenied: () => hasAlternatives && selection.likeliest.every(isDeniedIn),
     canEditFiles,
-    failedBuild: findFailedBuild([...candidate.targets, ...(canEditFiles ? [] : selection.failed)], question),
+    failedBuild: findFailedBuild([...candidate.targets, ...(canEditFiles ? [] : selection.failed)], question, snapshot),
     findDenial: () =>
       findDenialIn(context.admittedIn(candidate).accepted) ??
       ('from' in question.requests[0] ? findDenialOnceFixed(mistakes) : undefined),
@@ -128,7 +129,7 @@ function toEditScope(
   }
 }
 
-function findFailedBuild(targets: readonly Target[], question: Question): string | undefined {
+function findFailedBuild(targets: readonly Target[], question: Question, snapshot: Snapshot): string | undefined {
   const namespaces = listRequestNamespaces(question.requests[0])
   const read = {
     kinds: listPolicyKinds(findQuestionAnalyzer(question).id),
@@ -137,7 +138,7 @@ function findFailedBuild(targets: readonly Target[], question: Question): string
   const [failure] = targets.flatMap(({ gaps }) =>
     gaps.filter(gap => mistakeOf(gap) && canScopeHold(gap.scope, read) && failsInRealTool(gap, gaps)),
   )
-  return failure?.reason
+  return failure && describeGapAt(failure, snapshot)
 }
 
 /** Rows that only differ in the plain files that join an installation are not alternatives of it. */

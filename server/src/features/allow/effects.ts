@@ -1,7 +1,7 @@
 /** Computes what an edit changes besides the requests, in every build that uses one of its files. */
 
 import type { AllowOptions } from '../../api/allow.ts'
-import type { Diff, DiffLocation } from '../../api/diff.ts'
+import type { Diff } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -58,7 +58,7 @@ export function* findEffects(
     parts.push({ ...dependents, diff })
     comparedPaths.push(...(yield* listTargetPaths(dependents, uris)))
   }
-  const toAskedDiff = (diff: Diff, part: typeof asked) => mapDiffLocations(diff, at => toAskedLocation(at, part))
+  const toAskedDiff = (diff: Diff, part: typeof asked) => mapDiffLocations(diff, ({ uri }) => part.toAsked(uri))
   return {
     enabled: dropUnrelatedOmissions(mergeDiffs(parts.map(part => toAskedDiff(part.diff.enabled, part))), edit),
     inQueriedClusters: asked.diff.inQueriedClusters,
@@ -77,12 +77,6 @@ const listReleases = (pairs: readonly Comparison[], toOwn: Dependents['toOwn']):
   pairs
     .flatMap(({ after }) => after.filter(isChart))
     .map(({ chart, release, namespace }) => ({ folder: toOwn(chart.folder), release, namespace }))
-
-const toAskedLocation = (location: DiffLocation, part: Pick<Dependents, 'toAsked'>): DiffLocation => ({
-  ...location,
-  uri: part.toAsked(location.uri),
-  ...(location.release && { release: toAskedLocation(location.release, part) }),
-})
 
 const AS_ASKED = { toOwn: (uri: string) => uri, toAsked: (uri: string) => uri, listOwnUris: (uri: string) => [uri] }
 

@@ -1,6 +1,6 @@
 /** Says why an edit must not be made, even if it allows the requests. */
 
-import { titleOfTarget } from '../../api/answer-notes.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import type { Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Versions } from '../../objects/changes.ts'

@@ -1,7 +1,7 @@
 /** Reports the lines for which kustomize certainly rejects a build. */
 
 import type { Finding } from '../../analyzers/contract/finding.ts'
-import { titleOfTarget } from '../../api/answer-notes.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'

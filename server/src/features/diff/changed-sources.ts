@@ -3,7 +3,9 @@
  * repository does not show those objects, and a download only shows what the server returned once.
  */
 
+import type { OmissionDraft } from '../../analyzers/contract/diff.ts'
 import type { NotCompared } from '../../api/diff.ts'
+import type { Doubt } from '../../api/doubt.ts'
 import { isChartFile, isKustomization } from '../../base/file-names.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'
 import { remoteSourceOf } from '../../cluster/gap.ts'
@@ -18,11 +20,9 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { findChangedFiles } from './inputs/changed-files.ts'
+import { causeOfObject, toNotCompared } from './omissions/omission.ts'
 
-export interface ChangedObjectReason {
-  object: KubernetesObject
-  reason: string
-}
+const UNKNOWN_SERVER: Doubt = { why: 'outside-files', about: 'what the new source contains' }
 
 /**
  * Finds a cluster's Flux and Argo CD objects that pull from a new address or revision. Skips addresses that a gap
@@ -33,7 +33,7 @@ export function findChangedAddresses(
   changes: ObjectChanges,
   targets: readonly Target[],
   snapshot: Snapshot,
-): ChangedObjectReason[] {
+): OmissionDraft[] {
   const addressesOf = (object: KubernetesObject) => object.memo(listSourceAddresses)
   const changedObjects = objects.after.filter(
     object => addressesOf(object).length > 0 && changes.isChanged('after', object),
@@ -50,7 +50,11 @@ export function findChangedAddresses(
         source =>
           isUnseen(source, knownAddresses, snapshot) && !unreadSourceValues.some(values => hasAddress(values, source)),
       )
-      .map(source => ({ object, reason: `the new source of ${formatKindAndName(object)}: ${formatAddress(source)}` }))
+      .map(source => ({
+        cause: causeOfObject(object, changes),
+        subject: `${formatKindAndName(object)}, with the source ${formatAddress(source)}`,
+        ...UNKNOWN_SERVER,
+      }))
   })
 }
 
@@ -98,16 +102,20 @@ export function findChangedRemotes(
   const isListed = (name: string) => reportedEntries.some(({ dependency }) => dependency === name)
   return findChangedFiles(snapshots, 'after').flatMap(({ path }) => {
     const folder = resolvePath(path, '..')
-    const reasons = [
-      ...listNewUrls(path, snapshots).map(url => `the new source of ${nameOf(path)}: ${url}`),
-      ...(isChartFile(path) || path.endsWith('requirements.yaml') ? listNewDependencies(folder, snapshots) : [])
+    const dependencies =
+      isChartFile(path) || path.endsWith('requirements.yaml') ? listNewDependencies(folder, snapshots) : []
+    const sources = [
+      ...listNewUrls(path, snapshots).map(url => `the source ${url}`),
+      ...dependencies
         .filter(({ name }) => !isListed(name))
-        .map(
-          ({ name, version, url }) =>
-            `the dependency ${name} ${version} of ${nameOf(path)} from ${hideCredentials(url)}`,
-        ),
+        .map(({ name, version, url }) => `the dependency ${name} ${version} from ${hideCredentials(url)}`),
     ]
-    return reasons.map(reason => ({ target: nameOf(folder), reason }))
+    return sources.map(subject =>
+      toNotCompared(
+        { target: nameOf(folder), change: { action: 'adds', subject }, hints: [{ path }], ...UNKNOWN_SERVER },
+        snapshots,
+      ),
+    )
   })
 }
 

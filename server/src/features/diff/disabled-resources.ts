@@ -1,19 +1,21 @@
 /** Lists the changed resources of Terraform that no installation has an instance of. The users of a module can turn them on. */
 
 import type { NotCompared } from '../../api/diff.ts'
+import { formatDoubtedSource } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { readWorkloadAccount } from '../../cluster/account-use.ts'
 import type { GapInput } from '../../cluster/gap.ts'
-import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
+import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import type { InstalledDeclaration } from '../../workspace/installed/find-plans.ts'
 import { isDecidingKind, readManifestObjects } from '../../workspace/installed/installed-manifests.ts'
 import { getClusterPart } from '../../workspace/snapshot/cluster.ts'
+import { formatLine, lineOfOrigin } from '../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { findChangedInputKeys } from '../../workspace/targets/gap-inputs.ts'
-import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { describeUncomparedLine } from './undecided-lines.ts'
+import type { Omission } from './omissions/omission.ts'
+import { actionOnVersion, toNotCompared } from './omissions/omission.ts'
 
 /** What a disabled resource would mean for access. */
 interface Effect {
@@ -24,10 +26,8 @@ interface Effect {
 }
 
 export function* listDisabledResources(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
-  const declared = {
-    before: (yield* snapshots.before.targets()).declarations,
-    after: (yield* snapshots.after.targets()).declarations,
-  }
+  const targets = { before: yield* snapshots.before.targets(), after: yield* snapshots.after.targets() }
+  const declared = mapVersions(version => targets[version].declarations)
   const enabled = [...declared.before, ...declared.after].filter(({ disabled }) => !disabled)
   const enabledIds = new Set(enabled.map(({ id }) => id))
   const effects = mapVersions(version =>
@@ -35,12 +35,24 @@ export function* listDisabledResources(snapshots: Versions<Snapshot>): Task<NotC
       .filter(({ id }) => !enabledIds.has(id))
       .flatMap(resource => findEffect(resource, snapshots[version]) ?? []),
   )
-  const changed = [...findChanged('after', effects), ...findChanged('before', effects)]
-  const { nameOf } = snapshots.after
-  return distinctBy(changed, ({ id }) => id).map(({ origin: { file, start }, plan }) => ({
-    target: nameOf(plan),
-    ...describeUncomparedLine(`${nameOf(file.path)}:${lineAt(lineStartsOf(file.text()), start) + 1}`, 'isOff'),
-  }))
+  const changed = VERSIONS.toReversed().flatMap(version =>
+    findChanged(version, effects).map(resource => ({ ...resource, version })),
+  )
+  return distinctBy(changed, ({ id }) => id).map(({ id, origin, plan, address, version }) => {
+    const isInBoth = declared[otherVersion(version)].some(each => each.id === id)
+    const hint = { ...lineOfOrigin(origin), version }
+    const omission: Omission = {
+      target: snapshots.after.nameOf(plan),
+      change: { action: isInBoth ? 'changes' : actionOnVersion(version), subject: address },
+      why: 'disabled',
+      hints: [hint],
+      paths: targets[version].built.filter(({ path }) => path === plan).map(({ files }) => files),
+    }
+    return toNotCompared(
+      { ...omission, reason: formatDoubtedSource(formatLine(hint, snapshots.after), omission) },
+      snapshots,
+    )
+  })
 }
 
 /** Returns undefined for an object that decides no request. Of a workload, only the account and the labels count. */

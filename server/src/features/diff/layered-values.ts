@@ -5,6 +5,7 @@
  */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import type { Doubt } from '../../api/doubt.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -16,7 +17,7 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { hasChangedPolicySets } from './compare.ts'
 import type { Comparison, Variant, Variants } from './inputs/comparison.ts'
 import type { DiffSettings } from './settings.ts'
-import { describeUnread } from './uncompared-files.ts'
+import { describeChangedFile } from './uncompared-files.ts'
 
 /** A changed values file, and its chart with that file. */
 interface Layer {
@@ -34,7 +35,6 @@ export function* flipPolicyToggles(
   snapshots: Versions<Snapshot>,
   settings: DiffSettings,
 ): Task<Variants> {
-  const { nameOf } = snapshots.after
   const changesPolicy = (comparison: Comparison) => hasChangedPolicySets(snapshots, comparison, settings)
   const variants: Variants = { comparisons: [], notCompared: [] }
   const budget = layers[0]?.charts.after?.chart.budget
@@ -43,8 +43,8 @@ export function* flipPolicyToggles(
   for (const layer of layers) {
     const { whatIfs, isCut } = yield* findWhatIfs(layer, hasBudget, changesPolicy)
     variants.comparisons.push(...whatIfs)
-    const reason = 'was not tried with all toggles of its chart, because that takes too many steps'
-    if (isCut) variants.notCompared.push(describeUnread({ uri: nameOf(layer.file.path), reason }))
+    const doubt: Doubt = { why: 'over-limit', message: 'trying all toggles of its chart takes too many steps' }
+    if (isCut) variants.notCompared.push(describeChangedFile(layer.file.path, doubt, snapshots))
   }
   return variants
 }

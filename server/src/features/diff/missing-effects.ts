@@ -1,6 +1,6 @@
 /**
  * Makes sure that a diff mentions every role, binding and network policy that changed. If such an object causes no
- * reported effect, and is not listed as not compared, it is listed under "Changed, but these files show no effect".
+ * reported effect, and is not listed as not compared, it is listed with the reason "no-effect".
  */
 
 import type { ChangedPolicy, DiffDraft } from '../../analyzers/contract/diff.ts'
@@ -17,6 +17,8 @@ import { findHidingGaps } from './hidden-objects.ts'
 import type { Variant } from './inputs/comparison.ts'
 import type { createClusterLocator } from './locate.ts'
 import { isEmptyDiff } from './merge.ts'
+import type { Omission } from './omissions/omission.ts'
+import { fromDraft, toNotCompared } from './omissions/omission.ts'
 import { isInvalidManifest } from './uncompared-files.ts'
 
 /** The result of one comparison, before it has ranges. */
@@ -26,6 +28,8 @@ interface ComparisonResult {
   changes: ObjectChanges
   gaps: readonly ChangedGap[]
   omissions: readonly { cause: Cause }[]
+  /** The files of the compared targets. */
+  paths: Omission['paths']
   locator: Pick<ReturnType<typeof createClusterLocator>, 'targetOf' | 'locationOf'>
 }
 
@@ -42,7 +46,7 @@ interface Edit {
   /** From the object's root. */
   path: Path
   onlyLoses: boolean
-  item: NotCompared
+  item: Omission
 }
 
 export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracker {
@@ -56,7 +60,7 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
   const hasEffect = ({ source, path }: Pick<Edit, 'source' | 'path'>) =>
     (causePathsBySource.get(source) ?? []).some(causePath => overlaps(causePath, path))
 
-  function add({ drafts, variant, changes, gaps, omissions, locator }: ComparisonResult): void {
+  function add({ drafts, variant, changes, gaps, omissions, paths, locator }: ComparisonResult): void {
     const entries = drafts.flatMap(({ permissions = [], connections = [] }) => [...permissions, ...connections])
     for (const cause of new Set(entries.flatMap(({ causes }) => causes)))
       recordCause(identifySource(cause, changes), cause.at.path.slice(cause.object.path.length))
@@ -70,9 +74,8 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
       const onlyLoses = version === 'before' && ROLES_AND_BINDINGS.includes(object.kind ?? '')
       for (const path of listEditedPaths(policy, changes).filter(path => !hasEffect({ source, path }))) {
         const [cause] = changes.causes([{ version, object, path: [...object.path, ...path] }])
-        const location = locator.locationOf(cause)
-        const item = { target: locator.targetOf(cause.object), reason: location.object, location }
-        edits.push({ source, path, onlyLoses, item: { ...item, showsNoEffect: true } })
+        const item = fromDraft({ cause, why: 'no-effect' }, changes, locator.locationOf)
+        edits.push({ source, path, onlyLoses, item: { ...item, target: locator.targetOf(cause.object), paths } })
       }
     }
   }
@@ -83,21 +86,21 @@ export function createEffectTracker(snapshots: Versions<Snapshot>): EffectTracke
       .map(({ source, path, item }) => (hasEffect({ source, path: [] }) ? withRuleName(item, path) : item))
     return distinctBy(
       items.filter(item => !isInInvalidFile(item, snapshots)),
-      ({ reason, location }) => `${reason} ${location?.uri}`,
-    )
+      ({ change, location }) => `${change.subject} ${location?.uri}`,
+    ).map(item => toNotCompared({ ...item, reason: item.change.subject }, snapshots))
   }
 
   return { add, listWithoutEffect }
 }
 
 /** Names the rule at `path`, for a policy whose other rules have an effect: "ingress rule 2 of NetworkPolicy shop/db". */
-function withRuleName(item: NotCompared, path: Path): NotCompared {
+function withRuleName(item: Omission, path: Path): Omission {
   const [list, index] = path.slice(-2)
-  return { ...item, reason: `${list} rule ${Number(index) + 1} of ${item.reason}` }
+  return { ...item, change: { ...item.change, subject: `${list} rule ${Number(index) + 1} of ${item.change.subject}` } }
 }
 
 /** Whether an item is in a file with invalid YAML, which is already listed as not compared. */
-function isInInvalidFile({ location }: NotCompared, snapshots: Versions<Snapshot>): boolean {
+function isInInvalidFile({ location }: Omission, snapshots: Versions<Snapshot>): boolean {
   const file = location && snapshots.after.files.get(location.uri)
   return file !== undefined && isInvalidManifest(file, snapshots)
 }

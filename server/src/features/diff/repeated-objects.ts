@@ -3,18 +3,24 @@
  * kube-apiserver rejects the other.
  */
 
+import type { OmissionDraft } from '../../analyzers/contract/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
+import type { ObjectChanges } from '../../objects/changes.ts'
 import { formatKindAndName, type Versions } from '../../objects/changes.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
 import { isSameNode } from '../../yaml/same-content.ts'
-import type { ChangedObjectReason } from './changed-sources.ts'
+import { causeOfObject } from './omissions/omission.ts'
 import { isReadByAnswers } from './uncompared-files.ts'
 
 /** Finds objects with conflicting definitions in one target, where at least one definition is new or changed. */
-export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: Snapshot): ChangedObjectReason[] {
+export function findChangedCopies(
+  pair: Versions<readonly Target[]>,
+  changes: ObjectChanges,
+  snapshot: Snapshot,
+): OmissionDraft[] {
   const changedTargets = pair.after.filter(target => !pair.before.includes(target))
   const conflicts = changedTargets.flatMap(target =>
     [...groupCopies([target], snapshot)].filter(([, copies]) => differFromEachOther(copies)),
@@ -24,7 +30,14 @@ export function findChangedCopies(pair: Versions<readonly Target[]>, snapshot: S
     const earlierCopies = oldCopiesByTitle?.get(title) ?? []
     const isUnchanged = (copy: KubernetesObject) => earlierCopies.some(({ root }) => isSameNode(root, copy.root))
     const object = copies.find(copy => !isUnchanged(copy))
-    return object ? { object, reason: `${title}, which is defined more than once` } : []
+    return object
+      ? {
+          why: 'outside-files',
+          about: 'which of its several definitions the cluster keeps',
+          subject: title,
+          cause: causeOfObject(object, changes),
+        }
+      : []
   })
 }
 

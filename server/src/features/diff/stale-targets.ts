@@ -8,6 +8,8 @@ import { folderPath, isInsideFolder, resolvePath } from '../../workspace/files/p
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isFileUnchanged } from './inputs/changed-files.ts'
 import { findPathInOtherVersion } from './inputs/moved-charts.ts'
+import type { Omission } from './omissions/omission.ts'
+import { toNotCompared } from './omissions/omission.ts'
 
 /** Lists the paths of a target that a version lacks. */
 function listMissingPaths({ helm, kustomize, values = [] }: TargetDefinition, { project }: Snapshot): string[] {
@@ -36,15 +38,22 @@ export function describeStaleTargets(
     if (missing.length === 0) return []
     const missingBefore = listMissingPaths(definition, snapshots.before)
     const removed = missing.find(path => !missingBefore.includes(path))
-    const describe = (path: string, state: string) => ({
-      target: name,
-      reason: `the target ${name}, whose path ${nameOf(path)} ${state}`,
-    })
-    if (removed !== undefined)
-      return { ...describe(removed, `is gone. Update it in ${CONFIG_FILE}`), isError: true as const }
+    const describe = (path: string, omission: Pick<Omission, 'change'> & Partial<Omission>) =>
+      toNotCompared({ target: name, why: 'missing', about: `the path ${nameOf(path)}`, ...omission }, snapshots)
+    if (removed !== undefined) {
+      const paths = [
+        new Set(
+          snapshots.before.project().files.flatMap(({ path }) => (`${path}/`.startsWith(`${removed}/`) ? path : [])),
+        ),
+      ]
+      const change = { action: 'removes', subject: `a path of target ${name}` } as const
+      return describe(removed, { change, message: `update it in ${CONFIG_FILE}`, paths, isError: true })
+    }
     const chart = helm === undefined ? undefined : project().charts.at(folderPath(helm))
     const hasChanged = chart?.files.some(({ path }) => !isFileUnchanged(path, snapshots))
-    return hasChanged ? missing.map(path => describe(path, 'is in neither version')) : []
+    const change = { action: 'changes', subject: `the chart of target ${name}` } as const
+    const paths = [new Set(chart?.files.map(({ path }) => path))]
+    return hasChanged ? missing.map(path => describe(path, { change, paths })) : []
   })
   return { notCompared }
 }

@@ -13,6 +13,8 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import { findChangedFiles } from './inputs/changed-files.ts'
 import { listEntries } from './merge.ts'
+import type { Omission } from './omissions/omission.ts'
+import { actionOnVersion, hintOfObject, toNotCompared } from './omissions/omission.ts'
 import type { DiffSettings } from './settings.ts'
 
 const overlaps = (a: readonly string[], b: readonly string[]): boolean => a.some(name => b.includes(name))
@@ -68,7 +70,7 @@ export function* listSwitchedApplications(
   snapshots: Versions<Snapshot>,
   { completeFolders }: DiffSettings,
 ): Task<NotCompared[]> {
-  const nested = (yield* findSwitchedApplications(snapshots)).map(({ item }) => item)
+  const nested = (yield* findSwitchedApplications(snapshots)).map(({ item }) => item())
   if (nested.length > 0) return nested
   return [...(completeFolders ? listAddedOrRemovedApplications(snapshots) : []), ...(yield* listMovedRoots(snapshots))]
 }
@@ -97,10 +99,28 @@ function* listMovedRoots(snapshots: Versions<Snapshot>): Task<NotCompared[]> {
       ({ object, earlier }) =>
         hasApplications(folderOf(earlier), project()) || hasApplications(folderOf(object), snapshots.before.project()),
     )
-    .map(({ object, earlier }) => ({
-      target: nameOf(resolvePath(object.uri)),
-      reason: `${formatKindAndName(object)}, which moves from ${nameOf(folderOf(earlier))} to a folder that may be for another cluster`,
-    }))
+    .map(({ object, earlier }) => {
+      const subject = `${formatKindAndName(object)}, which was in ${nameOf(folderOf(earlier))}`
+      return describeApplication(
+        object,
+        'after',
+        { subject, about: 'whether its new folder is for another cluster' },
+        snapshots,
+      )
+    })
+}
+
+/** Lists an application that only `version` applies in this way. */
+function describeApplication(
+  object: KubernetesObject,
+  version: Version,
+  { subject = formatKindAndName(object), ...fields }: { subject?: string } & Pick<Omission, 'about' | 'paths'>,
+  snapshots: Versions<Snapshot>,
+): NotCompared {
+  const target = snapshots.after.nameOf(resolvePath(object.uri))
+  const change = { action: actionOnVersion(version), subject }
+  const hints = [hintOfObject(object, version, snapshots)]
+  return toNotCompared({ target, change, why: 'outside-files', hints, ...fields }, snapshots)
 }
 
 /** In a part of a repository, an application can seem to be a root, whose folder may be applied by hand without it. */
@@ -112,10 +132,9 @@ function listAddedOrRemovedApplications(snapshots: Versions<Snapshot>): NotCompa
   return VERSIONS.flatMap(version =>
     applications[version]
       .filter(object => !changes.counterpart(version, object))
-      .map(object => ({
-        target: snapshots.after.nameOf(resolvePath(object.uri)),
-        reason: `${formatKindAndName(object)}, which is ${version === 'after' ? 'added' : 'removed'}`,
-      })),
+      .map(object =>
+        describeApplication(object, version, { about: 'whether its folder is also applied by hand' }, snapshots),
+      ),
   )
 }
 
@@ -126,7 +145,7 @@ function listAddedOrRemovedApplications(snapshots: Versions<Snapshot>): NotCompa
 function* findSwitchedApplications(snapshots: Versions<Snapshot>) {
   const roots = { before: yield* listRoots(snapshots.before), after: yield* listRoots(snapshots.after) }
   const applications = mapVersions(version => roots[version].flatMap(root => root.listNestedApplications()))
-  const { reader, nameOf } = snapshots.after
+  const { reader } = snapshots.after
   const listPolicyUris = ({ resources }: NestedApplication) =>
     resources.flatMap(({ object }) => (reader.policyOf(object)?.analyzer.storage ? object.uri : []))
   const hasParentIn = (version: Version, { parentNames }: NestedApplication) =>
@@ -136,10 +155,11 @@ function* findSwitchedApplications(snapshots: Versions<Snapshot>) {
       .filter(application => !isAmong(application, applications[otherVersion(version)]))
       .map(application => {
         const { object, parentNames } = application
-        const verb = version === 'after' ? 'now applies' : 'no longer applies'
-        const reason = `${formatKindAndName(object)}, which ${parentNames[0]} ${verb}`
+        const subject = `${formatKindAndName(object)} ${version === 'after' ? 'to' : 'from'} ${parentNames[0]}`
+        const about = 'whether it is also applied by hand'
+        const paths = roots[version].map(({ ownFiles, reachedFiles }) => new Set([...ownFiles, ...reachedFiles]))
         return {
-          item: { target: nameOf(resolvePath(object.uri)), reason },
+          item: () => describeApplication(object, version, { subject, about, paths }, snapshots),
           uri: object.uri,
           policyUris: listPolicyUris(application),
           isParentSwitched: !hasParentIn(otherVersion(version), application),
@@ -162,7 +182,7 @@ export function* listSwitchedRoots(snapshots: Versions<Snapshot>, known: Diff): 
   return (yield* findSwitchedApplications(snapshots))
     .filter(({ uri }) => !known.notCompared.some(({ location }) => location?.uri === uri))
     .filter(({ isParentSwitched, policyUris }) => isParentSwitched && !policyUris.some(uri => listedUris.has(uri)))
-    .map(({ item }) => item)
+    .map(({ item }) => item())
 }
 
 /** Whether a list has the same application below the same parent. */

@@ -1,30 +1,36 @@
 /** Finds the changes to a chart that its rendered objects do not show, however the chart is installed. */
 
-import type { NotCompared } from '../../api/diff.ts'
+import type { NotCompared, UncomparedChange } from '../../api/diff.ts'
+import type { Doubt } from '../../api/doubt.ts'
+import { formatDoubtedSource } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { findUndecidedStatementsInRelease } from '../../workspace/charts/changed-statements.ts'
 import type { PolicyLine } from '../../workspace/charts/policy-lines.ts'
+import { formatLine } from '../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { listChangedReleases } from './changed-releases.ts'
 import { findHiddenLines } from './hidden-lines.ts'
+import { isFileUnchanged } from './inputs/changed-files.ts'
 import type { Comparison } from './inputs/comparison.ts'
+import { actionOnFile, describeTemplate, toNotCompared } from './omissions/omission.ts'
 
-/** Each completes the phrase "LINE, which ...". */
-const REASONS = {
-  isUndecided: 'depends on other values or on the cluster',
-  isCut: 'depends on other values or on the cluster, or was not tried because the change is too large',
-  isOff: 'is turned off in every installation in these files',
-  isReplaced: 'reads a changed default that every installation in these files replaces',
-  fails: 'belongs to a template that cannot be rendered',
-  callsLibrary: 'calls a missing library that can read a changed value',
-}
+const DOUBTS = {
+  isUndecided: { why: 'unknown-value', about: 'other values or the cluster' },
+  isCut: { why: 'over-limit', message: 'the change is too large to try all values' },
+  isOff: { why: 'disabled' },
+  isReplaced: { why: 'replaced' },
+  fails: { why: 'cannot-render' },
+  callsLibrary: { why: 'not-downloaded', about: 'the library that reads it' },
+} as const satisfies Record<string, Doubt>
 
 /** A changed statement whose effect no comparison shows. */
 export interface UndecidedStatement extends PolicyLine, Pick<NotCompared, 'target' | 'needsDownload'> {
-  why: keyof typeof REASONS
+  why: keyof typeof DOUBTS
+  /** The files of its target. */
+  files: ReadonlySet<string>
 }
 
 /**
@@ -45,26 +51,32 @@ export function* findUndecidedStatementsInDiff(
   return [...undecided.flat(), ...(yield* findHiddenLines(releases))].map(({ target, ...line }) => ({
     ...line,
     target: nameOf(target.path),
+    files: target.files,
     ...(line.why === 'callsLibrary' && { needsDownload: true }),
   }))
 }
 
 /** Names the first line of each file that has changed statements whose effect is unknown. */
-export function describeUndecidedLines(statements: readonly UndecidedStatement[], { nameOf }: Snapshot): NotCompared[] {
-  return distinctBy(statements, ({ placed }) => placed.file.path).map(({ placed, offset, why, ...fields }) => {
-    const name = `${nameOf(placed.file.path)}:${findFirstLine({ placed, offset })}`
-    return { ...fields, ...describeUncomparedLine(name, why) }
+export function describeUndecidedLines(
+  statements: readonly UndecidedStatement[],
+  snapshots: Versions<Snapshot>,
+): NotCompared[] {
+  return distinctBy(statements, ({ placed }) => placed.file.path).map(({ placed, offset, why, files, ...fields }) => {
+    const { path } = placed.file
+    const text = placed.file.text()
+    const version = snapshots.after.project().fileAt(path)?.text() === text ? 'after' : 'before'
+    const hint = { path, line: findFirstLine({ placed, offset }), version } as const
+    const line = formatLine(hint, snapshots.after)
+    const change: UncomparedChange = isFileUnchanged(path, snapshots)
+      ? { action: 'changes', subject: `a value that ${line} reads` }
+      : { action: actionOnFile(path, snapshots), subject: describeTemplate(text) ?? 'a template' }
+    const reason = formatDoubtedSource(line, DOUBTS[why])
+    return toNotCompared({ ...fields, ...DOUBTS[why], reason, change, hints: [hint], paths: [files] }, snapshots)
   })
 }
 
-/** `name` is FILE:LINE. */
-export const describeUncomparedLine = (name: string, why: keyof typeof REASONS) => ({
-  reason: `${name}, which ${REASONS[why]}`,
-  sharedCause: { id: REASONS[why], name },
-})
-
-/** Returns the 1-based line. A template's text node starts with the preceding line break, which is skipped. */
+/** Returns the 0-based line. A template's text node starts with the preceding line break, which is skipped. */
 function findFirstLine({ placed: { file, statement }, offset = statement.start }: PolicyLine): number {
   const text = file.text()
-  return lineAt(lineStartsOf(text), offset + Math.max(text.slice(offset, statement.end).search(/\S/), 0)) + 1
+  return lineAt(lineStartsOf(text), offset + Math.max(text.slice(offset, statement.end).search(/\S/), 0))
 }

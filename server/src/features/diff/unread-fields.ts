@@ -1,6 +1,6 @@
 /** Lists the changed fields that speak of access, and that no analyzer reads. */
 
-import type { Diff, DiffLocation, NotCompared } from '../../api/diff.ts'
+import type { Diff, DiffLocation, NotCompared, UncomparedChange } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import {
   type Cause,
@@ -19,6 +19,7 @@ import { type AccessField, listAccessFields } from './inputs/access-fields.ts'
 import { listChangedManifests } from './inputs/changed-files.ts'
 import type { Comparison } from './inputs/comparison.ts'
 import { createLocator } from './locate.ts'
+import { actionOnObject, toNotCompared } from './omissions/omission.ts'
 import type { DiffSettings } from './settings.ts'
 
 /**
@@ -48,17 +49,17 @@ export function listUnreadFields(
   const causes = new Set(known.connections.map(({ location }) => identifyPlace(location)))
   const changes = [...built, ...written].flatMap(findChangedFields)
   return distinctBy(changes, ({ cause: { object }, field }) => `${object.uri} ${object.index} ${object.kind} ${field}`)
-    .map(({ cause, field }) => {
-      const name = formatKindAndName(cause.object)
-      return {
-        target: snapshots.after.nameOf(resolvePath(cause.object.uri)),
-        reason: `${field} of ${name}, which is not evaluated`,
-        location: locationOf(cause),
-        sharedCause: { id: `${field} of ${cause.object.kind}`, name },
-      }
-    })
+    .map(({ cause, field, action }) => ({
+      target: snapshots.after.nameOf(resolvePath(cause.object.uri)),
+      change: { action, subject: formatKindAndName(cause.object) },
+      why: 'not-evaluated' as const,
+      about: field,
+      location: locationOf(cause),
+      paths: comparisons.flatMap(({ after }) => after.map(({ files }) => files)),
+    }))
     .filter(({ location }) => !listedObjects.has(`${location.uri} ${location.kind} ${location.name}`))
     .filter(({ location }) => !causes.has(identifyPlace(location)))
+    .map(omission => toNotCompared(omission, snapshots))
 }
 
 const identifyPlace = ({ uri, kind, name, range }: DiffLocation): string =>
@@ -67,6 +68,7 @@ const identifyPlace = ({ uri, kind, name, range }: DiffLocation): string =>
 interface ChangedField {
   cause: Cause
   field: string
+  action: UncomparedChange['action']
 }
 
 /** Names one field of each object. */
@@ -105,5 +107,5 @@ function compareFields(objects: Versions<KubernetesObject | undefined>, changes:
   const object = objects[version]
   if (!field || !object) return []
   const [cause] = changes.causes([{ version, object, path: [...object.path, ...field.path] }])
-  return [{ cause, field: field.name }]
+  return [{ cause, field: field.name, action: actionOnObject(cause, changes) }]
 }

@@ -1,15 +1,19 @@
 /** Lists the changes that speak of access in files without Kubernetes objects: scripts, Terraform, and the settings of other tools. */
 
 import type { Diff, NotCompared } from '../../api/diff.ts'
+import { formatDoubtedSource } from '../../api/doubt.ts'
 import { isInstallerFileName, toTypedPath } from '../../base/file-names.ts'
 import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { isSamplePath } from '../../workspace/project/test-data.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { splitLines } from '../../yaml/lines.ts'
 import { ACCESS_TEXT, AUTHORIZATION_SETTING } from './inputs/access-fields.ts'
 import { findChangedFiles } from './inputs/changed-files.ts'
 import { listEntries } from './merge.ts'
+import type { Omission } from './omissions/omission.ts'
+import { actionOnVersion, toNotCompared } from './omissions/omission.ts'
 
 /** cluster-admin as a whole value, and the commands of kubectl. SQL also has "create role". */
 const GRANT =
@@ -43,35 +47,55 @@ export function listUnreadLines(
     .filter(({ path }) => !listedPaths.has(path))
     .filter(each => !VERSIONS.some(version => each[otherVersion(version)] === '' && hasMoved(version, each[version])))
     .flatMap(({ path, ...versions }) => {
-      const word = findChangedWord(versions)
+      const changed = findChangedWord(versions)
+      if (!changed) return []
+      const { word, version, statement } = changed
+      const line = splitLines(versions[version]).findIndex(
+        text => text.includes(word) && statement.includes(normalizeLine(text).replace(/ ?\\$/, '')),
+      )
       // The line itself can have a secret.
-      return word
-        ? { target: nameOf(path), reason: `a line with "${word}" in ${nameOf(path)}, which is not evaluated` }
-        : []
+      const change = { action: actionOnVersion(version), subject: `a line with "${word}"` }
+      const omission: Omission = {
+        target: nameOf(path),
+        change,
+        why: 'not-evaluated',
+        hints: [{ path, version, line }],
+      }
+      return toNotCompared(
+        { ...omission, reason: formatDoubtedSource(change.subject, omission, nameOf(path)) },
+        snapshots,
+      )
     })
 }
 
 /** Removing a grant opens nothing, but removing a setting can. */
-function findChangedWord(texts: Versions<string>): string | undefined {
+function findChangedWord(texts: Versions<string>) {
   const patterns = { before: [AUTHORIZATION_SETTING], after: [AUTHORIZATION_SETTING, GRANT, ACCESS_TEXT] }
   if (!VERSIONS.some(version => patterns[version].some(pattern => pattern.test(texts[version])))) return undefined
   const statements = mapVersions(version => new Set(splitStatements(texts[version])))
   return VERSIONS.flatMap(version =>
     [...statements[version]]
       .filter(statement => !statements[otherVersion(version)].has(statement) && !MESSAGE.test(statement))
-      .flatMap(statement => patterns[version].flatMap(pattern => pattern.exec(statement)?.[0] ?? [])),
+      .flatMap(statement =>
+        patterns[version]
+          .flatMap(pattern => pattern.exec(statement)?.[0] ?? [])
+          .map(word => ({ word, version, statement })),
+      ),
   ).at(-1)
 }
+
+const normalizeLine = (line: string): string =>
+  line
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .replace(/(?:^| )(?:#|\/\/ ).*/, '')
 
 /** Splits a text into lines without comments and layout. A continued line, or a here-document, stays in one piece. */
 function splitStatements(text: string): string[] {
   const statements: string[][] = []
   let endWord: string | undefined
   for (const written of text.replaceAll(/\\\r?\n/g, ' ').split('\n')) {
-    const line = written
-      .replaceAll(/\s+/g, ' ')
-      .trim()
-      .replace(/(?:^| )(?:#|\/\/ ).*/, '')
+    const line = normalizeLine(written)
     if (endWord === undefined) statements.push([])
     if (line !== '') statements.at(-1)?.push(line)
     if (endWord === undefined) endWord = /(?<!<)<<-? ?["']?([A-Za-z_]\w*)/.exec(line)?.[1]

@@ -2,21 +2,15 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { TargetSummary } from '../../api/target.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import {
-  canBeDownloaded,
-  describeAssumedEmpty,
-  type Gap,
-  IN_TARGET,
-  listUnknownValues,
-  mayAddObjects,
-} from '../../cluster/gap.ts'
+import { canBeDownloaded, describeAssumedEmpty, type Gap, listUnknownValues, mayAddObjects } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
 import { describeUnknownKustomizationFields } from '../../workspace/kustomize/known-fields.ts'
+import { describeGapAt } from '../../workspace/snapshot/gap-places.ts'
 import { findReader } from '../../workspace/snapshot/merge-targets.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { describeUnknownChange, readObjectName } from '../../workspace/targets/resource.ts'
+import { toUnknownChangeGap } from '../../workspace/targets/resource.ts'
 import { collectAssumptions, type Target } from '../../workspace/targets/target.ts'
 
 /**
@@ -58,16 +52,7 @@ export function listAllGaps(
     project().kustomizationAt(changedBy)?.object.memo(describeUnknownKustomizationFields) !== undefined
   const unknownChangeGaps = resources.flatMap(({ object, optional: disabledPart }): Gap | [] =>
     object.changedBy !== undefined && !hasOwnGap(object.changedBy) && disabledPart === undefined && isRelevant(object)
-      ? {
-          id: `changes ${object.changedBy} ${object.kind} ${readObjectName(object).name}`,
-          reason: describeUnknownChange(object),
-          cause: {
-            type: 'unsupported',
-            change: { by: object.changedBy, title: `${object.kind} ${readObjectName(object).name}` },
-          },
-          scope: IN_TARGET,
-          inputs: inputsIn(object.changedBy),
-        }
+      ? { ...toUnknownChangeGap(object), inputs: inputsIn(object.changedBy) }
       : [],
   )
   return [
@@ -92,7 +77,7 @@ export function* listTargets(snapshot: Snapshot, options: ExplainOptions): Task<
       path,
       objects: enabledObjects.length,
       assumptions: [...collectAssumptions(target), ...describeAssumedEmpty(target.gaps)],
-      gaps: gaps.map(({ reason }) => reason),
+      gaps: gaps.map(gap => describeGapAt(gap, snapshot)),
       ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),
       ...(target.isDisabled && { isDisabled: true as const }),
     }

@@ -2,7 +2,8 @@
 
 import type { JudgedPermission } from '../../analyzers/rbac/permissions/usage/judge.ts'
 import { isUnused } from '../../analyzers/rbac/permissions/usage/prune-changes.ts'
-import { emptyProvenance, formatTargetNames } from '../../api/answer-notes.ts'
+import { emptyProvenance } from '../../api/answer-notes.ts'
+import { formatTargetNames } from '../../api/target-names.ts'
 import type { PermissionUsage, Pruning, Usage, UsageOptions } from '../../api/usage.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import type { Locate } from '../../objects/object.ts'

@@ -1,5 +1,5 @@
-import { titleOfTarget } from '../../api/answer-notes.ts'
 import type { Reach } from '../../api/reach.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'

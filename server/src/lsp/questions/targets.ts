@@ -3,11 +3,12 @@
 import type { CancellationToken } from 'vscode-languageserver'
 import { fileNameOfPath } from '../../base/file-names.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
-import { describeAssumedEmpty, mayAddObjects } from '../../cluster/gap.ts'
+import { describeAssumedEmpty, describeGap, mayAddObjects } from '../../cluster/gap.ts'
 import { addTargetToConfig } from '../../config/add-target.ts'
 import { isChart } from '../../workspace/charts/chart-target.ts'
 import { fitsChart } from '../../workspace/charts/values-files.ts'
 import { folderPath, relativePath, resolvePath } from '../../workspace/files/paths.ts'
+import { describeGapAt } from '../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { openTarget } from '../../workspace/target-selection/open-target.ts'
 import type { Target } from '../../workspace/targets/target.ts'
@@ -124,7 +125,7 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
   const sharedFields = { ...(isWritable && { configuration }), isSelected: selection !== undefined }
   if (liveCluster) {
     const names = [selection?.name ?? `cluster ${selection?.context}`]
-    const gaps = [...liveCluster.unread, ...(liveCluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
+    const gaps = [...liveCluster.unread, ...(liveCluster.cluster?.gaps ?? []).map(describeGap)]
     return { ...sharedFields, names, selection, assumptions: [], gaps, objectsUri: liveCluster.uri }
   }
   const activeTargets = (yield* openTarget(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
@@ -141,7 +142,11 @@ function* describeCurrentTarget({ session, uri }: OpenText, { snapshot, options 
     assumptions: [
       ...new Set(activeTargets.flatMap(({ assumptions, gaps }) => [...assumptions, ...describeAssumedEmpty(gaps)])),
     ],
-    gaps: [...new Set(activeTargets.flatMap(({ gaps }) => gaps.filter(mayAddObjects).map(({ reason }) => reason)))],
+    gaps: [
+      ...new Set(
+        activeTargets.flatMap(({ gaps }) => gaps.filter(mayAddObjects).map(gap => describeGapAt(gap, snapshot))),
+      ),
+    ],
   }
 }
 

@@ -1,6 +1,6 @@
 import { formatPortRanges } from '../../analyzers/shared/port-ranges.ts'
-import { formatTargetNames, titleOfTarget } from '../../api/answer-notes.ts'
 import type { Reach, ReachRule, ReachSide, ReachVerdict } from '../../api/reach.ts'
+import { formatTargetNames, titleOfTarget } from '../../api/target-names.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { cutList, NAMES_LIMIT, PHRASES_LIMIT, shortenList, truncate } from '../../base/wording.ts'

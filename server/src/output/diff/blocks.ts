@@ -13,8 +13,8 @@ export interface Block {
   location: DiffLocation | undefined
   targets: string[]
   lines: Line[]
-  /** Objects or files that are only named, in one line: "same cause: Role shop/a, Role shop/b". */
-  list?: { label: string; items: { name: string; location: DiffLocation | undefined }[] }
+  /** Set for the changes of one file that were not compared: why, whom that affects, and what to do. */
+  doubt?: string
 }
 
 export interface DraftBlock extends Omit<Block, 'lines'> {

@@ -12,20 +12,22 @@ import type { DraftLine } from './lines.ts'
  * appears. Its other mentions are a label such as "[1]".
  */
 export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
-  const labels = labelRepeatedGaps(blocks)
-  const printed = new Set(blocks.flatMap(({ lines }) => lines.map(({ text }) => text)))
-  const withLabel = (gap: string) => (labels.has(gap) ? `${gap} ${labels.get(gap)}` : gap)
+  const printed = new Set(blocks.flatMap(({ lines }) => lines.flatMap(({ reasons = [] }) => reasons)))
+  const labels = labelRepeatedGaps(blocks, printed)
   const referTo = (gap: string) => {
-    const label = printed.has(gap) ? labels.get(gap) : undefined
+    const label = labels.get(gap)
+    const isPrinted = printed.has(gap)
     printed.add(gap)
-    return label ?? withLabel(gap)
+    return [!(isPrinted && label) && gap, label].filter(Boolean).join(' ')
   }
   return blocks.map(({ lines, ...block }) => ({
     ...block,
-    lines: lines.map(({ dependsOn, counts, ...line }, i) => {
+    lines: lines.map(({ dependsOn, counts, reasons = [], ...line }, i) => {
+      const label = reasons.flatMap(reason => labels.get(reason) ?? []).join(' ')
+      if (line.omission && label)
+        return { ...line, text: `${line.text} ${label}`, omission: { ...line.omission, label } }
       const gap = gapToState(lines, i)
-      if (gap === undefined) return { ...line, text: withLabel(line.text) }
-      return { ...line, gap: `depends on ${referTo(gap)}${moreGapsOf(lines[i])}` }
+      return gap === undefined ? line : { ...line, gap: `depends on ${referTo(gap)}${moreGapsOf(lines[i])}` }
     }),
   }))
 }
@@ -42,9 +44,8 @@ function gapToState(lines: readonly DraftLine[], index: number): string | undefi
 }
 
 /** Numbers the gaps that the blocks mention more than once, in the order of their first use. */
-function labelRepeatedGaps(blocks: readonly DraftBlock[]): Map<string, string> {
+function labelRepeatedGaps(blocks: readonly DraftBlock[], listed: ReadonlySet<string>): Map<string, string> {
   const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
-  const texts = new Set(blocks.flatMap(({ lines }) => lines.map(({ text }) => text)))
-  const repeated = [...groupBy(uses, gap => gap)].filter(([gap, { length }]) => length > 1 || texts.has(gap))
+  const repeated = [...groupBy(uses, gap => gap)].filter(([gap, { length }]) => length > 1 || listed.has(gap))
   return new Map(repeated.map(([gap], i) => [gap, `[${i + 1}]`]))
 }

@@ -1,8 +1,17 @@
 /** Formats diff entries as report lines. */
+
 import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'
 import { quoteIfNeeded } from '../../analyzers/shared/quoting.ts'
 import { formatAuditChange } from '../../analyzers/shared/recordings.ts'
-import type { AuditChange, AuditFlagChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
+import type {
+  AuditChange,
+  AuditFlagChange,
+  Diff,
+  DiffEntry,
+  DriverChange,
+  NotCompared,
+  PermissionChange,
+} from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 
 /**
@@ -18,11 +27,15 @@ export interface Line {
   danger?: string
   /** "depends on the objects from …". Missing if the line above has the same. */
   gap?: string
+  /** Set for a change that was not compared. `text` is then in words what `change` has. */
+  omission?: Pick<NotCompared, 'change' | 'changedLine'> & { label?: string }
 }
 
 /** A line before `addGapNotesToBlocks` has turned its `dependsOn` into a note. */
 export interface DraftLine extends Omit<Line, 'gap'> {
   dependsOn?: readonly string[]
+  /** The names by which other lines depend on this one. */
+  reasons?: readonly string[]
   /** The counter in the totals that this connection line increments. */
   counts?: 'opened' | 'closed' | 'isolated' | 'deselected' | 'added' | 'removed'
 }

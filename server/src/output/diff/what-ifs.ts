@@ -16,16 +16,22 @@ import { filterDiff, listDiffEntries } from './plan.ts'
 export interface WhatIfSummary {
   text: string
   isDangerous: boolean
+  /** False if it only closes something. */
+  opens: boolean
 }
 
 export function summarizeWhatIfs(diff: Diff): WhatIfSummary[] {
   const premises = distinct(listDiffEntries(diff).flatMap(entry => formatPremise(entry) ?? []))
   return premises.map(premise => {
     const whatIf = filterDiff(diff, entry => formatPremise(entry) === premise)
-    const effects = shortenList(listEffects(whatIf), PHRASES_LIMIT).join('; ') || 'nothing opens'
+    const effects = shortenList(listEffects(whatIf), PHRASES_LIMIT).join('; ')
     const location = listDiffEntries(whatIf).find(({ danger }) => danger)?.location
     const place = location ? `. See ${formatFileLine(location.uri, location.range)}` : ''
-    return { text: `${premise}: ${effects}${place}`, isDangerous: location !== undefined }
+    return {
+      text: `${premise}: ${effects || 'nothing opens'}${place}`,
+      isDangerous: location !== undefined,
+      opens: effects !== '',
+    }
   })
 }
 

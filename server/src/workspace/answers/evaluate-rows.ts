@@ -22,7 +22,11 @@ export function evaluateRows<T>(context: QueryContext<T>, clusters: readonly Joi
   return mapTask(clusters, function* (cluster) {
     const row = { name: names[selection.clusters.indexOf(cluster)] ?? '', ...(yield* context.ask(cluster)) }
     const templateConditions = yield* findTemplateConditions(context, row)
-    const conditions = [...row.conditions, ...templateConditions, ...findGapConditions(row, selection, query)]
+    const conditions = [
+      ...row.conditions,
+      ...templateConditions,
+      ...findGapConditions(row, selection, query, context.snapshot),
+    ]
     return {
       ...row,
       conditions: options.isForEditor && query.type !== 'list' ? conditions.map(withoutChartMessage) : conditions,

@@ -4,36 +4,30 @@
  */
 
 import type { AnalyzerId } from '../../analyzers/contract/explanation.ts'
-import type { Participant } from '../../analyzers/contract/reads.ts'
 import { isAdminRequest } from '../../api/admin-request.ts'
 import type { Remedy } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
-import {
-  canScopeHold,
-  destinationOf,
-  type Gap,
-  isGapNamed,
-  listUnknownValues,
-  mayAddObjects,
-} from '../../cluster/gap.ts'
+import { formatQuantity } from '../../base/wording.ts'
+import { canScopeHold, destinationOf, type Gap, listUnknownValues, mayAddObjects } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import { hasUnknownChanges, type KubernetesObject } from '../../objects/object.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { describeUnlisted, listUnlistedKinds } from '../files/unlisted.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { TargetSelection } from '../target-selection/clusters.ts'
 import { listPolicyKinds, READS } from '../target-selection/contents.ts'
 import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { definesParticipant } from '../target-selection/query.ts'
 import { findBuildErrors } from '../target-selection/relevance.ts'
 import { findMissing } from '../target-selection/rendered-charts.ts'
-import { describeUnknownChange, readObjectName } from '../targets/resource.ts'
+import { readObjectName } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { isAboutConnections, isFinalValue, readConnection, type SnapshotQuery, toSelectionQuery } from './context.ts'
 import { findOriginObjects } from './origins.ts'
 import { findRelevantGaps, mayAffectParticipants, type QueryWithOutcome } from './relevant-gaps.ts'
 import { type Condition, isDefinite, type Row } from './rows.ts'
+import { describeUnreadSources, distinctGaps } from './unread-sources.ts'
 
 const LIMIT_TARGETS: Remedy = {
   id: 'configure-targets',
@@ -87,6 +81,7 @@ export function findGapConditions<T>(
   { cluster, value, values }: Omit<Row<T>, 'name'>,
   { failed, isComplete, unsearched }: TargetSelection,
   gapQuery: SnapshotQuery<T>,
+  snapshot: Snapshot,
 ): Condition[] {
   if (!isComplete) return [{ reason: 'further combinations of targets (too many to try)', remedy: LIMIT_TARGETS }]
   const query = withOutcome(gapQuery, value)
@@ -95,13 +90,13 @@ export function findGapConditions<T>(
   // Additional objects cannot change a final answer, such as "allowed" in RBAC, but an unknown change to a deciding
   // object can.
   if (isFinalValue(gapQuery, value)) {
-    const conditions = describeUnreadSources(uncertainObjects.length > 0 ? listDecidingObjects() : [], [], [])
+    const conditions = describeUnreadSources(uncertainObjects.length > 0 ? listDecidingObjects() : [], [], [], snapshot)
     return conditions.map(condition => ({ ...condition, keepsVerdict: true }))
   }
   const uncovered = withoutCoveredPolicies(uncertainObjects, cluster, query.analyzer, listDecidingObjects)
   const [condition] = [
-    ...describeUnknowns(cluster, uncovered, query),
-    ...describeFailedTargets(failed, cluster, query),
+    ...describeUnknowns(cluster, uncovered, query, snapshot),
+    ...describeFailedTargets(failed, cluster, query, snapshot),
     ...(unsearched && query.connection?.allowed === true ? [{ reason: 'a chart that was not searched' }] : []),
   ]
   return condition ? [withLeaning(condition, cluster, query)] : []
@@ -139,17 +134,12 @@ export function describeIgnoredGaps<T>(rows: readonly Row<T>[], query: SnapshotQ
     .flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps))
     .filter(mayAddObjects)
     .filter(({ scope }) => !scope.accounts && canScopeHold(scope, { kinds: ['ClusterRoleBinding'] }))
-  const count = countSources(ignoredGaps)
+  const count = distinctGaps(ignoredGaps).length
   return count > 0 ? [`no grant from ${formatQuantity(count, 'unread source')} in other namespaces`] : []
 }
 
-const countSources = (gaps: readonly Gap[]): number => new Set(gaps.map(({ reason }) => reason)).size
-
-/** Formats an unknown that a pasted denial makes irrelevant: "Not checked: 4 sources". */
-export function formatUnchecked({ reason, gaps = [] }: Condition): string {
-  const count = countSources(gaps)
-  return `Not checked: ${count < 2 ? reason : formatQuantity(count, 'source')}`
-}
+/** Formats an unknown that a pasted denial makes irrelevant. */
+export const formatUnchecked = ({ reason }: Condition): string => `Not checked: ${reason}`
 
 /**
  * Marks a gap's condition if the files still give a verdict. They do not after a limit, or for an account that only the
@@ -168,10 +158,11 @@ function describeFailedTargets(
   failed: readonly Target[],
   { targets }: JoinedTargets,
   query: QueryWithOutcome,
+  snapshot: Snapshot,
 ): Condition[] {
   if (failed.length === 0 || !findMissing(query.participants, targets).some(({ name }) => name !== undefined)) return []
   const gaps = failed.flatMap(target => findBuildErrors(query, target))
-  return describeUnreadSources([], gaps, query.participants)
+  return describeUnreadSources([], gaps, query.participants, snapshot)
 }
 
 /**
@@ -207,6 +198,7 @@ function describeUnknowns(
   { targets }: JoinedTargets,
   uncertainObjects: readonly KubernetesObject[],
   query: QueryWithOutcome,
+  snapshot: Snapshot,
 ): Condition[] {
   const gaps = findRelevantGaps(targets, listPolicyKinds(query.analyzer), query)
   const unlistedKinds = listUnlistedKinds(gaps)
@@ -221,7 +213,7 @@ function describeUnknowns(
       !missingValues.has(object.changedBy ?? '') ||
       (gaps.length === 0 && mayAffectParticipants(object, targets, query)),
   )
-  return describeUnreadSources(relevantObjects, gaps, query.participants)
+  return describeUnreadSources(relevantObjects, gaps, query.participants, snapshot)
 }
 
 /**
@@ -230,30 +222,3 @@ function describeUnknowns(
 const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): boolean =>
   isAdminRequest(request) ||
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
-
-/**
- * Returns one condition for the gaps, and for the first of `objects` that has an unknown change. A gap is named if
- * it is the only source, or has the name of a participant. Naming an arbitrary one would suggest that it is the cause.
- */
-export function describeUnreadSources(
-  objects: readonly KubernetesObject[],
-  gaps: readonly Gap[],
-  participants: readonly Participant[],
-): Condition[] {
-  const changes = objects.filter(hasUnknownChanges).slice(0, 1).map(describeUnknownChange)
-  const listSources = (someGaps: readonly Gap[]) => [...new Set([...changes, ...someGaps.map(({ reason }) => reason)])]
-  const sources = listSources(gaps)
-  if (sources.length === 0) return []
-  const hasParticipantName = (gap: Gap) => participants.some(participant => isGapNamed(gap, participant))
-  // A result always says that it hit one of Whichrule's own limits.
-  const firstLimit = gaps.find(({ cause }) => cause.type === 'limit')
-  const named =
-    sources.length === 1 ? sources : listSources(gaps.filter(gap => gap === firstLimit || hasParticipantName(gap)))
-  if (named.length === 0) {
-    const unread = formatQuantity(sources.length, 'source')
-    return [{ reason: `${unread} that were not read`, unread, gaps }]
-  }
-  const otherCount = sources.length - named.length
-  const unread = listAnd(otherCount > 0 ? [...named, formatMore(otherCount, 'source')] : named)
-  return [{ reason: unread, unread, gaps }]
-}

@@ -1,7 +1,10 @@
 /** A chart's message about a required value can be a paragraph. The editor shows it once, folded below the answer. */
 
 import type { AnswerProvenance } from '../../api/target.ts'
+import { capitalize } from '../../base/wording.ts'
 import { describeRequiredValues, type Gap, needsValues, stopMessageOf } from '../../cluster/gap.ts'
+import { describeGapAt } from '../snapshot/gap-places.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Condition, Row } from './rows.ts'
 
 const REQUIRED_VALUES = "the chart's required values"
@@ -13,7 +16,11 @@ export function withoutChartMessage(condition: Condition): Condition {
 }
 
 /** Moves the messages from the assumptions to the omissions. */
-export function foldChartMessages(provenance: AnswerProvenance, rows: readonly Row<unknown>[]): AnswerProvenance {
+export function foldChartMessages(
+  provenance: AnswerProvenance,
+  rows: readonly Row<unknown>[],
+  snapshot: Snapshot,
+): AnswerProvenance {
   const { assumptions, omissions = [] } = provenance
   const allStops = rows.flatMap(({ cluster }) => cluster.targets.flatMap(({ gaps }) => gaps)).filter(needsValues)
   const assumptionOf = (stop: Gap) => describeRequiredValues(stopMessageOf(stop))
@@ -28,6 +35,6 @@ export function foldChartMessages(provenance: AnswerProvenance, rows: readonly R
   return {
     ...provenance,
     assumptions: [...new Set(assumptions.flatMap(text => (longAssumptions.includes(text) ? shortAssumption : text)))],
-    omissions: [...new Set(stops.map(({ reason }) => `Not set: ${reason}`)), ...omissions],
+    omissions: [...new Set(stops.map(stop => capitalize(describeGapAt(stop, snapshot)))), ...omissions],
   }
 }

@@ -1,39 +1,54 @@
 /** Finds the policies that depend on values which an installer leaves unknown. An unknown image tag decides none. */
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import type { Doubt } from '../../api/doubt.ts'
 import type { GapInput } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { buildCallGraph, type CallGraph, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
-import type { ChartFile } from '../../helm/model/types.ts'
+import type { ChartFile, Origin, ValuesLayer } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import type { InstalledRelease, Unknown } from '../../installers/plan.ts'
-import { findChangedInputKeys, inputsOfValues, listUnknownKeys } from '../targets/gap-inputs.ts'
+import { spanOfPlace } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse/parse-document.ts'
+import { atEntry } from '../../yaml/path.ts'
+import { elidePlaceholders } from '../../yaml/placeholder.ts'
+import { formatFolderTitle } from '../files/paths.ts'
+import { findChangedInputKeys, groupInputsByKey, inputsOfValues, listUnknownKeys } from '../targets/gap-inputs.ts'
 import { listAccessReaders } from './policy-lines.ts'
 import { findFileKinds, listWrittenKinds } from './template-kinds.ts'
 import type { UnknownValues } from './unknown-values.ts'
 
+type ReleaseValues = Pick<InstalledRelease, 'values' | 'unknown'> & Partial<InstalledRelease>
+
 const KIND_FAMILIES = [ROLES_AND_BINDINGS, NETWORK_POLICY_KINDS, ['CSIDriver']]
 
-/** `place` is the line that installs the chart. A placeholder that is only printed needs no gap, because its object shows it. */
+/** `place` is the file that installs the chart. A placeholder that is only printed needs no gap, because its object shows it. */
 export function findDecidingValues(
   chart: Chart,
-  { values, unknown }: Pick<InstalledRelease, 'values' | 'unknown'>,
+  { values, unknown, origin, placeholderSources = [] }: ReleaseValues,
   place: string,
 ): UnknownValues[] {
   const placeholderKeys = listUnknownKeys(inputsOfValues(values))
   if (placeholderKeys.length + unknown.length === 0) return []
   const graph = buildCallGraph(chart.loaded)
-  const ofSources = unknown.map(({ title, keys, affectsAllObjects }) => ({
-    title: `${title} in ${place}`,
+  const ofSources = unknown.map(source => ({
+    title: `${source.title} in ${place}`,
+    doubt: doubtOfUnknown(source),
+    origin: source.origin ?? origin,
     kinds: [
-      ...(keys ? listKinds(listAccessReaders(keys, graph), graph) : listKindsThatReadValues(graph)),
-      ...(affectsAllObjects ? listAllKinds(chart) : []),
+      ...(source.keys ? listKinds(listAccessReaders(source.keys, graph), graph) : listKindsThatReadValues(graph)),
+      ...(source.affectsAllObjects ? listAllKinds(chart) : []),
     ],
   }))
-  const ofPlaceholders = placeholderKeys.map(key => ({
-    title: `the unknown ${key} in ${place}`,
-    kinds: listKinds(listAccessReaders([key], graph).filter(isMoreThanPrinted), graph),
-  }))
+  const ofPlaceholders = placeholderKeys.map(key => {
+    const source = placeholderSources.find(({ keys, why }) => why !== undefined && (keys?.includes(key) ?? true))
+    return {
+      title: `the unknown ${key} in ${place}`,
+      doubt: doubtOfUnknown(source ?? { title: `the value of ${key}` }),
+      origin: source?.origin ?? findOriginOfKey(key, values) ?? origin,
+      kinds: listKinds(listAccessReaders([key], graph).filter(isMoreThanPrinted), graph),
+    }
+  })
   // A source that changes no policy still excuses a template that fails without it.
   return [...ofSources, ...ofPlaceholders.filter(({ kinds }) => kinds.length > 0)]
 }
@@ -51,7 +66,38 @@ export function inputsOfDecidingValues(
 }
 
 export const inputsOfUnknown = (unknown: readonly Unknown[]): GapInput[] =>
-  unknown.map(({ title, text }) => ({ name: title, text }))
+  unknown.map(({ title, text, origin }) => ({
+    name: title,
+    title: nameUnknown(title),
+    text,
+    path: origin?.file.path,
+    offset: origin?.start,
+  }))
+
+/** The title of a file is its path, which is absolute in the editor. */
+export const nameUnknown = (title: string): string =>
+  elidePlaceholders(/^(?:\/|[\w+.-]+:\/)/.test(title) ? formatFolderTitle(title) : title)
+
+/** Keeps the sources of the placeholders that a role, a policy or a workload's identity reads. */
+export function keepDecidingSources(chart: Chart, sources: readonly Unknown[]): Unknown[] {
+  const graph = buildCallGraph(chart.loaded)
+  return sources.filter(({ keys }) => !keys || listAccessReaders(keys, graph).length > 0)
+}
+
+export const doubtOfUnknown = ({ title, why, message }: Omit<Unknown, 'text'>): Doubt => ({
+  why: why ?? 'unknown-value',
+  about: nameUnknown(title),
+  message,
+})
+
+/** Finds where the last layer that has a key sets it. A flag of a command has no place of its own. */
+export function findOriginOfKey(key: string, layers: readonly ValuesLayer[]): Origin | undefined {
+  const layer = layers.findLast(each => groupInputsByKey(inputsOfValues([each])).has(key))
+  if (!layer || 'set' in layer) return undefined
+  if ('root' in layer) return layer.originOf(key.split('.'))
+  const { start, end } = spanOfPlace(parseDocument(layer.file.text()).root, atEntry(key.split('.')))
+  return { file: layer.file, start, end }
+}
 
 /** A placeholder is a string. A condition takes it for true, and it cannot stand for a list or a map. */
 const isMoreThanPrinted = ({ file, statement }: PlacedStatement): boolean =>

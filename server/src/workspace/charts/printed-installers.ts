@@ -32,7 +32,9 @@ function toApplicationGap(object: KubernetesObject, chart: Chart, set: readonly 
   const values = set.length > 0 ? ` with ${listAnd(set.toSorted())}` : ''
   return {
     id: `printed ${title}`,
-    reason: `the objects of ${title} (printed by chart ${chart.name}${values})`,
+    title: `the objects of ${title}`,
+    subject: title,
+    about: `what chart ${chart.name} installs through it${values}`,
     cause: { type: 'unsupported' },
     scope: scopeOfDestination(spec.text('targetNamespace') || structAt(spec, 'destination').text('namespace')),
     object,

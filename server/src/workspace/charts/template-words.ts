@@ -63,9 +63,18 @@ export function listGapsOfWords(chart: Chart, { values }: Release): Gap[] {
     const yaml = written
       .text()
       .replace(WORD_AT_START, (_, key: string, word: string) => key + word.replace(/[{} ]/g, ''))
-    const reason = `the {{…}} words in ${written.path}`
-    const gap = { id: reason, reason, cause: { type: 'unsupported' }, scope: { ...IN_TARGET, kinds: [] } } as const
-    return only.length > 0 ? { ...gap, inputs: [{ name: '', yaml, only }], isOnlyForDiff: true } : []
+    const gap: Gap = {
+      id: `words ${written.path}`,
+      title: `the values of chart ${chart.name}`,
+      subject: `chart ${chart.name}`,
+      why: 'unknown-value',
+      about: 'what replaces the {{…}} words',
+      cause: { type: 'unsupported' },
+      scope: { ...IN_TARGET, kinds: [] },
+      inputs: [{ name: '', yaml, only, path: written.path }],
+      isOnlyForDiff: true,
+    }
+    return only.length > 0 ? gap : []
   })
 }
 

@@ -1,6 +1,8 @@
 /** Marks the objects of a release that unknown values can change, however the chart is installed. */
 
+import type { Doubt } from '../../api/doubt.ts'
 import { type Gap, type GapInput, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import type { Origin } from '../../helm/model/types.ts'
 import { elidePlaceholders } from '../../yaml/placeholder.ts'
 import { type Build, withUnknownChange } from '../targets/resource.ts'
 
@@ -8,6 +10,9 @@ import { type Build, withUnknownChange } from '../targets/resource.ts'
 export interface UnknownValues {
   /** "Secret shop/values" */
   title: string
+  /** Default: the files do not show what `title` has. */
+  doubt?: Doubt | undefined
+  origin?: Origin | undefined
   /** The kinds that it can change, add or remove. Default: all. */
   kinds?: readonly string[] | undefined
   /** Its entry of `assumeEmpty`. A missing file has none. */
@@ -41,12 +46,15 @@ export function withUnknownValues<T extends Build>(build: T, release: UnknownVal
 }
 
 const toValuesGap = (
-  { title, kinds, name }: UnknownValues,
+  { title, kinds, name, doubt, origin }: UnknownValues,
   first: UnknownValues,
   release: UnknownValuesOfRelease,
 ): Gap => ({
   id: `values ${release.title} ${title}`,
-  reason: `the values of ${release.title} from ${elidePlaceholders(title)}`,
+  title: `the values of ${release.title}`,
+  subject: release.title,
+  ...(doubt ?? { about: elidePlaceholders(title) }),
+  origin,
   cause: { type: 'values', title: first.title },
   name,
   scope:

@@ -1,6 +1,6 @@
 /** Verifies an edit against every build that uses one of its files. All edits and fixes pass through here. */
 
-import { titleOfTarget } from '../../api/answer-notes.ts'
+import { titleOfTarget } from '../../api/target-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { type Gap, isBuildError } from '../../cluster/gap.ts'
@@ -9,8 +9,9 @@ import { toReleaseOptions } from '../charts/chart-target.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import { resolvePath } from '../files/paths.ts'
 import { listUnusedValuesVariants } from '../snapshot/further-values.ts'
+import { describeGapAt } from '../snapshot/gap-places.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
-import { type AppliedPatch, describeUnknownChange, type Resource } from '../targets/resource.ts'
+import { type AppliedPatch, type Resource, toUnknownChangeGap } from '../targets/resource.ts'
 import type { Target } from '../targets/target.ts'
 import { type Dependents, type FindDependents, listDependentTargets, withEditedTexts } from './dependents.ts'
 import { type ChangedPatch, findChangedPatch, findUnverifiedChange } from './moved-patches.ts'
@@ -86,7 +87,8 @@ function compareBuilds(builds: Versions<Target>, snapshots: Versions<Snapshot>):
   const failure = findNewFailure(builds)
   if (failure?.cause.type === 'rejected')
     return `it would break the build of ${nameOf(failure.cause.folder)}: ${failure.cause.mistake}`
-  if (failure) return `${nameOf(builds.after.path)} would be incomplete without ${failure.reason}`
+  if (failure)
+    return `${nameOf(builds.after.path)} would be incomplete without ${describeGapAt(failure, snapshots.after)}`
   const byFile = mapVersions(version =>
     groupBy(builds[version].resources.filter(isApplied), ({ object }) => object.uri),
   )
@@ -96,7 +98,7 @@ function compareBuilds(builds: Versions<Target>, snapshots: Versions<Snapshot>):
     if (changed) return describeChangedPatch(changed, nameOwner(changed.patch, nameOf))
     const unverified = builds.before.gaps.some(isRejection) ? undefined : findUnverifiedChange({ before, after })
     if (unverified)
-      return `${describeUnknownChange(unverified.object)} cannot be evaluated, and may then apply to something else`
+      return `${toUnknownChangeGap(unverified.object).title} cannot be evaluated, and may then apply to something else`
     if (after.length > before.length && hasOnlyEditedObjects(uri, snapshots) && !after[0]?.object.rendered)
       return `a patch of ${nameOf(builds.after.path)} would no longer delete an object of ${nameOf(resolvePath(uri))}`
   }

@@ -13,7 +13,8 @@ import type { LiveClusterInfo } from './source-file.ts'
  */
 export const createUnlistedGap = (unlisted: UnlistedKind, kinds: readonly string[], outside?: string): Gap => ({
   id: `unlisted ${unlisted.context} ${unlisted.plural}`,
-  reason: describeUnlisted([unlisted]).reason,
+  title: unlisted.plural,
+  message: `context ${unlisted.context} cannot list them`,
   cause: { type: 'unlisted', ...unlisted },
   scope: { kinds, namespaces: { type: 'all', ...(outside !== undefined && { except: [outside] }) } },
 })

@@ -74,7 +74,9 @@ function toGeneratorGap(
   const namespace = structAt(readSpec(object), 'template', 'spec', 'destination').text('namespace')
   const gap: Gap = {
     id: `objects ${title} ${cause}`,
-    reason: `the objects of ${title} (${cause})`,
+    title: `the objects of ${title}`,
+    message: cause,
+    at: ['spec', 'generators'],
     cause: { type: 'unsupported', hasUnknownApplications: true },
     scope: scopeOfDestination(namespace, IN_ALL_NAMESPACES),
     ...(error.kind === 'limit' && { isOverLimit: true }),

@@ -108,17 +108,27 @@ export function scopeOfRelease(destination: string, installer: KubernetesObject)
 }
 
 /**
- * Creates an application that only consists of a gap, because its objects are unknown. Variables in the reason are
+ * Creates an application that only consists of a gap, because its objects are unknown. Variables in its texts are
  * shown as an ellipsis.
  */
 export function toGapApplication(application: ApplicationIdentity, sourceGap: Gap): UnreadApplication {
   const { object } = application
-  const { reason, name = nameObjectSource(object), applicationName = readObjectName(object).name } = sourceGap
+  const {
+    title,
+    about,
+    message,
+    subject = formatDeployerTitle(object),
+    name = nameObjectSource(object),
+    applicationName = readObjectName(object).name,
+  } = sourceGap
   const gap: Gap = {
     ...sourceGap,
     object,
     applicationName,
-    reason: elideVariables(reason),
+    title: elideVariables(title),
+    subject: elideVariables(subject),
+    about: about && elideVariables(about),
+    message: message && elideVariables(message),
     name: isBuildError(sourceGap) ? undefined : name,
   }
   return { ...application, type: 'unread', gap }

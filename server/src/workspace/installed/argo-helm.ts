@@ -9,7 +9,7 @@ import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { joinPath, resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
-import { fieldInputs, inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
+import { fieldInputs, inputsOfValues, releaseInput, versionInput } from '../targets/gap-inputs.ts'
 import type { Context } from './application.ts'
 import {
   type ArgoApplication,
@@ -124,7 +124,8 @@ export function inputsOfSource(source: StructReader, application: ArgoApplicatio
     versionInput(source.text('targetRevision')),
     ...['repoURL', 'chart', 'path'].map(key => ({ name: key, text: source.text(key) })),
     ...fieldInputs(application.object, path, ['kustomize', 'directory', 'plugin']),
-    { name: 'release', text: [name, namespace, ...unknown.map(({ title }) => title)].join() },
+    releaseInput(namespace, name),
+    { name: 'valueFiles', text: unknown.map(({ title }) => title).join() },
     ...unknownInputs,
     ...inputsOfValues(values),
     ...(source.given('plugin')

@@ -10,6 +10,8 @@
  * This mirrors Argo CD 3.1 (reposerver/repository/repository.go).
  */
 
+import type { Doubt } from '../../api/doubt.ts'
+import { formatDoubtSentence } from '../../api/doubt.ts'
 import type { RemoteChart } from '../../api/download.ts'
 import { isChartFile, isKustomization } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -25,6 +27,7 @@ import { createKubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { joinPath, toFolderPrefix } from '../files/paths.ts'
 import { withMetadata } from '../kustomize/labels.ts'
+import { identifyChart } from '../targets/gap-inputs.ts'
 import { listReleases, type Resource, readObjectName, toResource, withRoot } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
 import {
@@ -96,12 +99,17 @@ function toSourceGap(
 ): Application {
   const scope = scopeOfRelease(readDestinationNamespace(application), application.object)
   const name = nameSource({ type: 'object', kind: 'Application', namespace: '', name: application.name })
-  const namedGap = { ...gap, name, applicationName: application.name }
+  const namedGap = {
+    ...gap,
+    name,
+    applicationName: application.name,
+    at: source.path.slice(application.object.path.length),
+  }
   const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...namedGap, scope, inputs })
   return { ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }
 }
 
-type SourceGap = Pick<Gap, 'id' | 'reason' | 'cause'>
+type SourceGap = Omit<Gap, 'scope'>
 
 const isGap = (content: object): content is SourceGap => 'cause' in content
 
@@ -186,7 +194,8 @@ function findSourceContent(
   if (downloaded) return { folder: downloaded.folder, downloaded, isDownloaded: true }
   return {
     id: `chart Application ${application.name}`,
-    reason: `the chart of Application ${application.name} (not in these files)`,
+    title: `the chart of Application ${application.name}`,
+    ...identifyChart(source.text('chart') || remote?.name, application.name),
     cause: { type: 'remote', source: remote },
   }
 }
@@ -219,9 +228,10 @@ function findSourceFolder(
   const root = repository.rootOf(object, source.text('repoURL'), path) ?? project.downloads.folderOf(remote)
   const folder = root === undefined ? undefined : joinPath(root, path)
   const files = folder === undefined ? undefined : repository.list(folder)
-  const gap = (detail: string, cause: GapCause = { type: 'unsupported' }) => ({
-    id: `objects Application ${name} ${detail}`,
-    reason: `the objects of Application ${name} (${detail})`,
+  const gap = (doubt: Doubt, cause: GapCause = { type: 'unsupported' }) => ({
+    id: `objects Application ${name} ${formatDoubtSentence(doubt)}`,
+    title: `the objects of Application ${name}`,
+    ...doubt,
     cause,
   })
   if (folder === undefined || !files)
@@ -229,15 +239,15 @@ function findSourceFolder(
       repository.describeMissingPath(object, path),
       root === undefined ? { type: 'remote', source: remote } : { type: 'failure', path: folder },
     )
-  if (source.given('plugin')) return gap('a plugin builds them')
+  if (source.given('plugin')) return gap({ why: 'not-evaluated', about: 'its plugin' })
   if (files.some(file => isKustomization(file) || isChartFile(file))) return folder
   if (['kustomize', 'helm'].some(key => !structAt(source, key).empty))
-    return gap(`${path} has no kustomization or chart`)
+    return gap({ why: 'invalid', message: `${path} has no kustomization or chart` })
   // Also check the "jsonnet" settings, because Jsonnet files may not have been loaded.
   const directory = structAt(source, 'directory')
   const paths = listDirectoryPaths(directory, folder, repository).filter(file => /\.(?:j|lib)sonnet$/.test(file))
   const isJsonnet = !structAt(directory, 'jsonnet').empty || paths.some(file => file.endsWith('.jsonnet'))
-  return isJsonnet ? gap('Jsonnet builds them', { type: 'unsupported', paths }) : folder
+  return isJsonnet ? gap({ why: 'not-evaluated', about: 'Jsonnet' }, { type: 'unsupported', paths }) : folder
 }
 
 /** Joins the objects of an Application's sources. If several have the same group, kind, namespace and name, the last one wins. */
@@ -312,7 +322,8 @@ function toOverrideGap(overridePath: string, folder: string, { object, name }: A
   const fileName = overridePath.slice(toFolderPrefix(folder).length)
   const gap: Gap = {
     id: `override ${overridePath} ${formatDeployerTitle(object)}`,
-    reason: `the objects of Application ${name} (${fileName} changes them)`,
+    title: `the objects of Application ${name}`,
+    about: `the settings in ${fileName}`,
     cause: { type: 'unsupported', paths: [overridePath] },
     scope: IN_TARGET,
     object,

@@ -1,5 +1,6 @@
 /** Builds Kustomizations as Flux 2.7 does (kustomize-controller and pkg/kustomize/kustomize_generator.go). */
 
+import { formatDoubtSentence } from '../../api/doubt.ts'
 import { parseGitIgnore } from '../../base/git-ignore.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, onceTask, type Task } from '../../base/task.ts'
@@ -63,11 +64,13 @@ function readKustomizationSpec(
 ): Application {
   const path = spec.text('path')
   const variableTitles = listVariableSources(object, spec)
-  const toUnreadApplication = (cause: GapCause, detail = repository.describeMissingPath(object, path)) => {
+  const toUnreadApplication = (cause: GapCause, doubt = repository.describeMissingPath(object, path)) => {
     const withVariableSources = (variableSources: readonly KubernetesObject[]) =>
       toGapApplication(describeKustomization(object, spec), {
-        id: `objects ${formatDeployerTitle(object)} ${detail}`,
-        reason: `the objects of ${formatDeployerTitle(object)} (${detail})`,
+        id: `objects ${formatDeployerTitle(object)} ${formatDoubtSentence(doubt)}`,
+        title: `the objects of ${formatDeployerTitle(object)}`,
+        ...doubt,
+        at: ['spec', 'path'],
         cause,
         scope:
           canBeLocal(source) && !canDeployAnywhere(cause, object)
@@ -82,7 +85,7 @@ function readKustomizationSpec(
     repository.list(joinPath(artifact.root, path)) ? toFolderApplication(object, spec, artifact) : undefined
 
   if (typeof source !== 'string' && !canBeLocal(source))
-    return toUnreadApplication({ type: 'unsupported' }, `its ${source.text('kind')} is not evaluated`)
+    return toUnreadApplication({ type: 'unsupported' }, { why: 'not-evaluated', about: `its ${source.text('kind')}` })
   const root = repository.rootOf(object, source, path)
   if (root !== undefined) {
     const gitRepository =
@@ -101,7 +104,9 @@ function readKustomizationSpec(
     if (downloadRoot === undefined) return toUnreadApplication({ type: 'remote', source: remote }).resolve(context)
     return (
       readIfFolderExists({ root: downloadRoot, gitRepository }) ??
-      toUnreadApplication({ type: 'failure' }, `its source has no ${path}`).resolve(context)
+      toUnreadApplication({ type: 'failure' }, { why: 'invalid', message: `its source has no ${path}` }).resolve(
+        context,
+      )
     )
   }
   return { ...toUnreadApplication({ type: 'remote' }), needs: [reference.key, ...variableTitles], resolve }

@@ -232,8 +232,14 @@ function* applyWithinLimits(pending: PendingApplication, context: Context, tools
   const limit = describeExceededLimit(pending, tools)
   if (limit !== undefined) {
     const { title, object } = application
-    const reason = `the objects of ${title} (too many to follow: more than ${limit})`
-    const gap: Gap = { id: `limit ${title}`, reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object }
+    const gap: Gap = {
+      id: `limit ${title}`,
+      title: `the objects of ${title}`,
+      message: `more than ${limit}`,
+      cause: { type: 'limit' },
+      scope: IN_ALL_NAMESPACES,
+      object,
+    }
     return yield* applyApplication({ ...application, type: 'unread', gap }, context)
   }
   const applied = yield* applyApplication(application, context)
@@ -260,11 +266,11 @@ function withUnknownSettings(
     object.changedBy ?? object.memo(describeUnknownDeployerFields) ?? source?.memo(describeUnknownSourceFields)
   if (changedBy === undefined) return applied
   return context.reuse('changed', [applied, changedBy], () => {
-    const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
     const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
     const gap: Gap = {
       id: `changes ${changedBy} ${title}`,
-      reason,
+      title: `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`,
+      subject: title,
       cause: { type: 'unsupported', change: { by: changedBy, title } },
       scope: IN_TARGET,
       object,

@@ -16,7 +16,7 @@ import { readImageChange, withChangedImages } from '../kustomize/images.ts'
 import { applyPatch } from '../kustomize/patches.ts'
 import { readPatches } from '../kustomize/read-patches.ts'
 import type { Project } from '../project/project.ts'
-import { fieldInputs, versionInput } from '../targets/gap-inputs.ts'
+import { fieldInputs, identifyChart, sourceInput, versionInput } from '../targets/gap-inputs.ts'
 import { type Resource, readObjectName } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
 import {
@@ -112,7 +112,7 @@ function inputsOfRelease(
 ): GapInput[] {
   const template = structAt(readSpec(release), 'chart', 'spec')
   const source = remote
-    ? [versionInput(remote.version), { name: 'chart', text: `${remote.repository}/${remote.name}` }]
+    ? [versionInput(remote.version), sourceInput(`${remote.repository}/${remote.name}`)]
     : [
         versionInput(template.text('version')),
         ...fieldInputs(release, template.path, ['chart', 'sourceRef', 'url', 'ref']),
@@ -135,10 +135,12 @@ function toMissingChartApplication(
   object: KubernetesObject,
   { remote, inputs }: { remote?: RemoteSource | undefined; inputs?: GapInput[] } = {},
 ): UnreadApplication {
-  const reason = `the chart of ${formatDeployerTitle(object)} (not in these files)`
+  const chart = remote?.type === 'chart' ? remote.name : structAt(readSpec(object), 'chart', 'spec').text('chart')
   return toGapApplication(describeReleaseObject(object), {
     id: `chart ${formatDeployerTitle(object)}`,
-    reason,
+    title: `the chart of ${formatDeployerTitle(object)}`,
+    ...identifyChart(chart, readObjectName(object).name),
+    at: ['spec', readSpec(object).given('chartRef') ? 'chartRef' : 'chart'],
     cause: { type: 'remote', source: remote },
     scope: scopeOfDestination(readTargetNamespace(object)),
     inputs,

@@ -1,5 +1,6 @@
 /** Loads the packaged chart that an installer names, or says why that is not possible. */
 
+import type { Doubt } from '../../api/doubt.ts'
 import { chartNameOfArchive } from '../../base/archive-names.ts'
 import { fileNameOfPath } from '../../base/file-names.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
@@ -12,8 +13,8 @@ import type { Project } from '../project/project.ts'
 import { nameSource } from '../targets/source-name.ts'
 
 /** The parts of a release's gap that depend on where its chart comes from. */
-export interface UnreadChart extends Pick<Gap, 'name' | 'cause' | 'isOverLimit'> {
-  why: string
+export interface UnreadChart extends Pick<Gap, 'name' | 'cause' | 'isOverLimit' | keyof Doubt> {
+  chartName: string
   inputs: readonly GapInput[]
 }
 
@@ -34,13 +35,17 @@ export function describeUnreadArchive(reference: ArchiveReference, project: Proj
   const failure = loadInstalledArchive(reference, project)
   const digests = paths.map(path => digestOfArchive(project.fileAt(path)))
   return {
-    why: 'reason' in failure ? failure.reason : '',
+    chartName: chartNameOfArchive(pattern),
+    why: 'skipped',
+    message: 'reason' in failure ? failure.reason : undefined,
     isOverLimit: 'reason' in failure ? failure.isOverLimit : undefined,
     // An archive that is there can be repaired, so it cannot be assumed to be empty.
     name:
       paths.length === 1 ? undefined : nameSource({ type: 'chart', name: chartNameOfArchive(pattern) || 'archive' }),
     // An earlier step may download or build the archive, so its absence is not reported as an error.
     cause: { type: 'unsupported', paths },
-    inputs: [{ name: 'archive', text: [fileNameOfPath(pattern), ...digests].join() }],
+    inputs: [
+      { name: 'archive', title: 'the archive', path: paths[0], text: [fileNameOfPath(pattern), ...digests].join() },
+    ],
   }
 }

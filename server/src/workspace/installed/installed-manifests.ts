@@ -9,10 +9,10 @@ import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
-import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
+import { doubtOfUnknown } from '../charts/deciding-values.ts'
 import { findWrittenSpan } from '../charts/rendered-objects.ts'
 import type { Project } from '../project/project.ts'
 import { type Resource, readObjectName, toResource, withRoot, withUnknownChange } from '../targets/resource.ts'
@@ -107,14 +107,15 @@ export function buildManifest(manifest: InstalledManifest, project: Project): Ap
   )
   const files = isFile ? [content.file.path] : []
   if (resources && !unknown) return { resources, gaps: [], files }
-  const place = `${project.pathFromConfiguration(origin.file.path)}:${lineAt(lineStartsOf(origin.file.text()), origin.start) + 1}`
   const toGap = (title: string, scope: GapScope, key = id): Gap => ({
     id: `manifest ${key}`,
-    reason: `${elidePlaceholders(title)} in ${place} (${unknown ? `it depends on ${unknown.title}` : 'invalid YAML'})`,
+    title: elidePlaceholders(title),
+    ...(unknown ? doubtOfUnknown(unknown) : { why: 'invalid', message: 'it is not YAML' }),
+    origin: unknown?.why === 'invalid' ? (unknown.origin ?? origin) : origin,
     cause: { type: 'unsupported' },
     scope,
     isForAnyRow: scope.kinds !== undefined,
-    inputs: [{ name: 'its definition', text: unknown?.text ?? (isFile ? '' : content.text) }],
+    inputs: [{ name: 'definition', title: '', text: unknown?.text ?? (isFile ? '' : content.text) }],
   })
   if (!resources || !unknown) return { resources: [], gaps: [toGap('the manifest', IN_ALL_NAMESPACES)], files }
   const parts = resources.map(resource => {

@@ -1,5 +1,6 @@
 /** Builds the releases of one script, job or helmfile. */
 
+import { isSizeOrPlace } from '../../base/access-keys.ts'
 import { fileNameOfPath, isTerraformFile } from '../../base/file-names.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -9,10 +10,16 @@ import type { ChartReference, InstalledRelease, InstallPlan, Unknown } from '../
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
-import { findDecidingValues, inputsOfDecidingValues, inputsOfUnknown } from '../charts/deciding-values.ts'
+import {
+  findDecidingValues,
+  inputsOfDecidingValues,
+  inputsOfUnknown,
+  keepDecidingSources,
+  nameUnknown,
+} from '../charts/deciding-values.ts'
 import { describeInstalledRelease } from '../charts/describe-release.ts'
 import type { Project } from '../project/project.ts'
-import { inputsOfValues, listUnknownKeys, versionInput } from '../targets/gap-inputs.ts'
+import { identifyChart, inputsOfValues, listUnknownKeys, sourceInput, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases, withAssumptions } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
 import type { PlanIdentity, Target } from '../targets/target.ts'
@@ -58,7 +65,11 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
       if (unknown.length === 0) return { unknown, unknownInputs: [] }
       return {
         unknown,
-        unknownInputs: [...inputsOfDecidingValues(chart, release), ...inputsOfCalls(release, plan)],
+        unknownInputs: [
+          ...inputsOfDecidingValues(chart, release),
+          ...inputsOfCalls(release, plan),
+          ...inputsOfUnknown(keepDecidingSources(chart, release.placeholderSources ?? [])),
+        ],
       }
     },
     installer: { editableFile },
@@ -75,13 +86,8 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
 }
 
 /** A caller can only change what the command leaves unknown. */
-const inputsOfCalls = (
-  { values, unknown, placeholderSources }: InstalledRelease,
-  { calls = [] }: InstallPlan,
-): GapInput[] => [
-  ...(unknown.length + listUnknownKeys(inputsOfValues(values)).length > 0 ? inputsOfUnknown(calls) : []),
-  ...(placeholderSources === undefined ? [] : [{ name: 'an unknown value', text: placeholderSources }]),
-]
+const inputsOfCalls = ({ values, unknown }: InstalledRelease, { calls = [] }: InstallPlan): GapInput[] =>
+  unknown.length + listUnknownKeys(inputsOfValues(values)).length > 0 ? inputsOfUnknown(calls) : []
 
 export const findKnownNamespace = ({ namespace }: InstalledRelease): string | undefined =>
   namespace === undefined || hasPlaceholder(namespace) ? undefined : namespace
@@ -94,6 +100,7 @@ export const identifyPlan = ({
   alternatives = name,
   file,
   inputs,
+  passiveInputs = [],
   releases,
   isPublished,
   tool,
@@ -109,6 +116,7 @@ export const identifyPlan = ({
     releases.flatMap(({ name, namespace, conditions }) => (conditions ? [[`${namespace}/${name}`, conditions]] : [])),
   ),
   alternatives,
+  passivePaths: passiveInputs,
   usedPaths: new Set([
     file.path,
     ...inputs,
@@ -165,8 +173,8 @@ export function* buildPlan(releases: readonly ResolvedRelease[], context: PlanCo
       resources.map(resource => withAssumptions(resource, plan.assumptions ?? [])),
     ),
     gaps: [
-      ...plan.unread.map(toUnreadGap),
-      ...[...listSelections(plan), ...listConditions(releases), ...(plan.circumstances ?? [])].map(toGapForDiff),
+      ...plan.unread.map(part => toUnreadGap(part, plan)),
+      ...[...listSelections(plan), ...listConditions(releases), ...listCircumstances(plan)].map(toGapForDiff),
       ...builds.flatMap(({ gaps }) => gaps),
     ],
     releases: listReleases(builds),
@@ -212,16 +220,16 @@ function* buildRelease(resolved: ResolvedRelease, context: PlanContext): Task<Ap
 }
 
 const describeRemoteChart = ({ name, version, source }: Extract<ChartReference, { type: 'remote' }>): UnreadChart => ({
-  why: 'not in these files',
+  chartName: name,
   name: nameSource({ type: 'chart', name }),
   cause: { type: 'remote', source },
-  inputs: [versionInput(version), { name: 'chart', text: `${source?.repository}/${name}` }],
+  inputs: [versionInput(version), sourceInput(`${source?.repository}/${name}`)],
 })
 
 function toChartGaps({ release, key }: ResolvedRelease, { project, adopted, plan }: PlanContext): Gap[] {
-  const { chart, namespace = 'default', values, unknown, origin } = release
+  const { chart, namespace = 'default', values, unknown, placeholderSources = [], origin } = release
   if (chart.type !== 'remote' && chart.type !== 'archive') return []
-  const { why, inputs, ...fields } =
+  const { chartName, inputs, ...fields } =
     chart.type === 'remote' ? describeRemoteChart(chart) : describeUnreadArchive(chart, project)
   // If the archive could be read, a query would fill in the namespace of its release.
   const isAnywhere = chart.type === 'archive' && findKnownNamespace(release) === undefined
@@ -229,41 +237,64 @@ function toChartGaps({ release, key }: ResolvedRelease, { project, adopted, plan
   return [
     {
       id: `chart of release ${namespace}/${key}`,
-      reason: `the chart of release ${elidePlaceholders(`${namespace}/${key}`)} in ${project.pathFromConfiguration(origin.file.path)} (${why})`,
+      title: `the chart of release ${elidePlaceholders(`${namespace}/${key}`)}`,
+      ...identifyChart(chartName, key),
+      origin,
       ...fields,
       applicationName: key,
       ...(isAnywhere && { isForAnyRow: true }),
       // A script often installs a release once, until Flux or Argo CD takes it over. Only a diff then reads this gap.
       scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scope,
-      inputs: [...inputs, ...inputsOfUnknown(unknown), ...inputsOfValues(values), ...inputsOfCalls(release, plan)],
+      inputs: [
+        ...inputs,
+        ...inputsOfUnknown([...unknown, ...placeholderSources.filter(({ keys }) => !keys?.every(isSizeOrPlace))]),
+        ...inputsOfValues(values),
+        ...inputsOfCalls(release, plan),
+      ],
     },
   ]
 }
 
+/** What an installation's objects do not show. A diff lists it if only one version has it. */
+type Circumstance = Pick<Gap, 'title' | 'about' | 'origin'>
+
 /** A caller can switch from one of a script's plans to another, as with "deploy.sh prod". */
-function listSelections({ name, alternatives = name, calls = [] }: InstallPlan): string[] {
-  const words = new Set(calls.flatMap(({ text }) => text.split(/[^\w-]+/)))
+function listSelections({ name, alternatives = name, calls = [] }: InstallPlan): Circumstance[] {
   const suffixes = name.slice(alternatives.length).match(/[\w-]+/g) ?? []
-  return suffixes.some(suffix => words.has(suffix)) ? [`the call that selects ${fileNameOfPath(name)}`] : []
+  const call = calls.find(({ text }) => text.split(/[^\w-]+/).some(word => suffixes.some(suffix => suffix === word)))
+  const title = `the call that selects ${fileNameOfPath(name)}`
+  return call ? [{ title, about: 'which installation the cluster has', origin: call.origin }] : []
 }
 
-const listConditions = (releases: readonly ResolvedRelease[]): string[] =>
-  releases.flatMap(({ release, chart, key }) =>
-    release.conditions && chart ? `the condition around release ${key}` : [],
-  )
+const listConditions = (releases: readonly ResolvedRelease[]): Circumstance[] =>
+  releases
+    .filter(({ release, chart }) => release.conditions && chart)
+    .map(({ release: { origin }, key }) => ({
+      title: `the condition around release ${key}`,
+      about: 'whether it is true',
+      origin,
+    }))
 
-const toGapForDiff = (reason: string): Gap => ({
-  id: reason,
-  reason,
+const listCircumstances = ({ circumstances = [] }: InstallPlan): Circumstance[] =>
+  circumstances.map(title => ({ title, about: 'what the cluster then has' }))
+
+const toGapForDiff = (circumstance: Circumstance): Gap => ({
+  ...circumstance,
+  id: circumstance.title,
+  why: 'outside-files',
   cause: { type: 'unsupported' },
   scope: { ...IN_TARGET, kinds: [] },
   inputs: [],
   isOnlyForDiff: true,
 })
 
-const toUnreadGap = (part: Unknown): Gap => ({
+const toUnreadGap = (part: Unknown, { file }: InstallPlan): Gap => ({
   id: `unread ${part.title}`,
-  reason: part.affectsAllObjects ? part.title : `the releases of ${part.title}`,
+  title: part.affectsAllObjects ? nameUnknown(part.title) : `the releases of ${nameUnknown(part.title)}`,
+  subject: nameUnknown(part.title),
+  why: part.why ?? 'not-evaluated',
+  message: part.message,
+  origin: part.origin ?? { file, start: 0, end: 0 },
   isForAnyRow: part.affectsAllObjects,
   cause: { type: 'unsupported' },
   scope: IN_ALL_NAMESPACES,

@@ -95,7 +95,12 @@ export function inputsOfDataFiles(
   for (const root of listAncestorFolders(resolvePath(deployer.uri))) {
     const files = patterns.flatMap(pattern => listMatchingFiles(root, pattern, project))
     for (const file of files.filter(file => isDataFile(file, project)))
-      inputsByPath.set(file.path, { name: file.path.slice(toFolderPrefix(root).length), fileText: file.text() })
+      inputsByPath.set(file.path, {
+        name: file.path.slice(toFolderPrefix(root).length),
+        title: 'an input',
+        path: file.path,
+        fileText: file.text(),
+      })
   }
   return [...inputsByPath.values()]
 }

@@ -31,10 +31,10 @@ const hasApplications = (object: KubernetesObject): boolean =>
 export function readApplications(object: KubernetesObject, reading: ReadContext): Application[] {
   const applications = readApplicationsByKind(object, reading)
   if (!object.document.template) return applications
-  const reason = `the objects of ${formatDeployerTitle(object)} (a template that is not rendered)`
   const gap: Gap = {
     id: `template ${formatDeployerTitle(object)}`,
-    reason,
+    title: `the objects of ${formatDeployerTitle(object)}`,
+    about: 'its template code',
     cause: { type: 'unsupported' },
     scope: IN_TARGET,
   }
@@ -89,7 +89,8 @@ function readDeepList(object: KubernetesObject): Application[] {
       { object, title, cluster: '' },
       {
         id: `list ${object.uri}`,
-        reason: `the objects of ${title} (nested too deeply: more than ${INPUT_LIMITS.listDepth} levels of Lists)`,
+        title: 'the objects of a List',
+        message: `more than ${INPUT_LIMITS.listDepth} levels of Lists`,
         cause: { type: 'limit' },
         scope: IN_ALL_NAMESPACES,
       },
@@ -105,7 +106,7 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
   const inputs = fieldInputs(object, ['spec', 'install', 'spec'], ['permissions', 'clusterPermissions'])
   const gap: Gap = {
     id: `permissions ${title}`,
-    reason: `the permissions in ${title} (not evaluated)`,
+    title: `the permissions in ${title}`,
     cause: { type: 'unsupported' },
     scope: { ...IN_TARGET, kinds: ROLES_AND_BINDINGS, accounts },
     inputs,

@@ -13,6 +13,7 @@ import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
+import { resolvePath } from '../files/paths.ts'
 import type { Project } from '../project/project.ts'
 import { formatValuesSourceTitle, readConfigData } from './flux.ts'
 
@@ -130,10 +131,13 @@ export function inputOfValuesSource(item: StructReader, source: KubernetesObject
   const key = item.text('valuesKey') || 'values.yaml'
   const targetPath = item.text('targetPath')
   const yaml = source && readValuesText(source, key)
-  if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: targetPath, yaml }
+  const path = source && resolvePath(source.uri)
+  if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: targetPath, yaml, path }
   const stored = ['data', 'stringData'].map(field => source && structAt(createReader(source.root, []), field).text(key))
   return {
     name: `${item.text('kind')} ${source ? '' : item.text('name')}`.trim(),
+    title: `the values in ${item.text('kind')} ${item.text('name')}`,
     text: [key, targetPath, ...stored].join(),
+    path,
   }
 }

@@ -3,6 +3,7 @@
  * unknown, so this is a heuristic: a source is local if the paths that applications use with it exist here.
  */
 
+import type { Doubt } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
@@ -39,7 +40,7 @@ export interface Repository {
    */
   rootOf(object: KubernetesObject, source: Source, path: string): string | undefined
   /** Explains why an application's path cannot be followed, for the reason of a gap. */
-  describeMissingPath(object: KubernetesObject, path: string): string
+  describeMissingPath(object: KubernetesObject, path: string): Doubt
   /** Checks whether an application outside this folder points to the folder or one of its ancestors. */
   isTarget(folder: string): boolean
   /**
@@ -202,8 +203,8 @@ function readRepository(
     },
     describeMissingPath: (object, path) =>
       path !== '' && findRoots(findOwnFile(object), path).length > 0
-        ? 'its source seems to be another repository'
-        : `${path || 'its source'} is not in these files`,
+        ? { why: 'missing', about: 'the source', message: 'it seems to be another repository' }
+        : { why: 'missing', about: path ? `the folder ${path}` : 'the source' },
     isTarget: folder =>
       listAncestorFolders(`${folder}/.`).some(parent =>
         usersByFolder.get(parent)?.some(({ file }) => !isInsideFolder(file, folder)),

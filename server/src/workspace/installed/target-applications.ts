@@ -67,7 +67,9 @@ function asUnfollowed(application: Application): Application {
   const { title, cluster } = application
   const unreachedGap: Gap = {
     id: `unreached ${title}`,
-    reason: `the objects of ${title} (no entry point reaches it)`,
+    title: `the objects of ${title}`,
+    why: 'not-applied',
+    message: 'no entry point reaches it',
     cause: { type: 'unsupported' },
     scope: IN_TARGET,
   }

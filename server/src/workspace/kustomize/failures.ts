@@ -48,12 +48,12 @@ const locate = (object: KubernetesObject, place: Place): WrittenSpan => ({
   span: spanOfPlace(object.document.root, place),
 })
 
-const toGap = (folder: string, { mistake, source }: Rejection, scope = WITHOUT_OBJECTS): Gap =>
-  createGapForSource(
-    `${formatFolderTitle(folder)}, which kustomize rejects (${mistake})`,
-    { type: 'rejected', folder, mistake, source },
-    scope,
-  )
+const toGap = (folder: string, { mistake, source }: Rejection, scope = WITHOUT_OBJECTS): Gap => ({
+  ...createGapForSource(formatFolderTitle(folder), { type: 'rejected', folder, mistake, source }, scope),
+  id: `rejected ${formatFolderTitle(folder)} ${mistake}`,
+  about: 'kustomize',
+  message: mistake,
+})
 
 /** Finds the first mistake in a kustomization's own resources and patches. */
 export function findBuildFailures(kustomization: Kustomization, project: Project, step: BuildStep): Gap[] {
@@ -84,8 +84,9 @@ export function findBuildFailures(kustomization: Kustomization, project: Project
 function findInvalidPatch(patches: readonly Patch[]): Gap[] {
   const { object } = patches.find(({ root, object }) => !root && object.document.problems.length > 0) ?? {}
   if (!object || object.document.template) return []
-  const source = `the patch ${formatFolderTitle(resolvePath(object.uri))}, which is invalid YAML`
-  return [createGapForSource(source, { type: 'failure', isInvalidKustomization: true }, WITHOUT_OBJECTS)]
+  const source = `the patch ${formatFolderTitle(resolvePath(object.uri))}`
+  const gap = createGapForSource(source, { type: 'failure', isInvalidKustomization: true }, WITHOUT_OBJECTS)
+  return [{ ...gap, id: `invalid ${source}`, why: 'invalid', message: object.document.problems[0]?.message }]
 }
 
 /** Like `findBuildFailures`, for the patches that a HelmRelease in the file `path` applies to its chart's objects. */
@@ -227,7 +228,7 @@ export function findMissingPatchFiles(kustomization: Kustomization, project: Pro
   return listPathItems(kustomization, TRANSFORMER_FIELDS).flatMap(({ path, at }) => {
     const cause = { type: 'missing', path, isPatch: true, listedAt: locate(kustomization.object, atValue(at)) } as const
     const gap = createGapForSource(formatFolderTitle(path), cause, WITHOUT_OBJECTS)
-    return isMissing(path) ? { ...gap, reason: `the patch ${formatFolderTitle(path)}` } : []
+    return isMissing(path) ? { ...gap, title: `the patch ${formatFolderTitle(path)}` } : []
   })
 }
 
@@ -241,7 +242,8 @@ export function createCycleGap({ folder }: Kustomization, parents: readonly stri
   const items = last && isReal ? listPathItems(last, ['resources', 'bases', 'components', 'transformers']) : []
   const item = items.find(({ path }) => path === folder)
   const title = formatFolderTitle(folder)
-  if (!last || !item) return createGapForSource(`${title} (which includes itself)`, { type: 'unsupported' })
+  if (!last || !item)
+    return { ...createGapForSource(title, { type: 'unsupported' }), why: 'invalid', message: 'it includes itself' }
   const mistake = last.folder === folder ? 'it includes itself' : `it includes ${title}, which includes it`
   return toGap(last.folder, { mistake, source: locate(last.object, atValue(item.at)) }, IN_TARGET)
 }
@@ -253,11 +255,15 @@ export function createCycleGap({ folder }: Kustomization, parents: readonly stri
 export function findKustomizationSyntaxError({ folder, object }: Kustomization, project: Project): Gap | undefined {
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
   if (!problem) return undefined
-  const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
-  const source = `${place}, which is invalid YAML (${problem.message})`
   const mistake = { type: 'syntax', description: problem.message, source: { object, span: problem } } as const
   return {
-    ...createGapForSource(source, { type: 'failure', mistake, isInvalidKustomization: true }, IN_ALL_NAMESPACES),
+    ...createGapForSource(
+      formatFolderTitle(folder),
+      { type: 'failure', mistake, isInvalidKustomization: true },
+      IN_ALL_NAMESPACES,
+    ),
+    why: 'invalid',
+    message: problem.message,
     id: `invalid ${folder} ${problem.message}`,
   }
 }

@@ -3,6 +3,8 @@
  * plugin/builtin/helmchartinflationgenerator.
  */
 
+import type { Doubt } from '../../api/doubt.ts'
+import { formatDoubtSentence } from '../../api/doubt.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapCause, scopeOfDestination } from '../../cluster/gap.ts'
@@ -16,8 +18,8 @@ import { installRelease } from '../charts/install.ts'
 import type { FileAt, SourceFile } from '../files/source-file.ts'
 import { listHelmChartItems } from '../project/generator-inputs.ts'
 import type { Kustomization } from '../project/kustomization.ts'
-import { fieldInputs, inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
-import { type Build, createGapForSource, withAssumptions } from '../targets/resource.ts'
+import { fieldInputs, identifyChart, inputsOfValues, versionInput } from '../targets/gap-inputs.ts'
+import { type Build, withAssumptions } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
 
 type Files = { charts: Charts; fileAt: FileAt }
@@ -35,11 +37,12 @@ export function inflateCharts(
     const chart = files.charts.at(chartItem.folder) ?? files.charts.downloaded(remote)
     const valuesFiles = chartItem.valuesFiles.flatMap(path => files.fileAt(path) ?? [])
     const values = listValuesLayers(item, valuesFiles, kustomization, files.fileAt)
-    const onlyGap = (detail: string, cause: GapCause = { type: 'unsupported' }) =>
-      completedTask<Build>({ resources: [], gaps: [createChartGap(item, { detail, cause }, values, object)] })
-    if (!chart) return onlyGap('', { type: 'remote', source: remote })
-    if (valuesFiles.length < chartItem.valuesFiles.length) return onlyGap(' (its values are not in these files)')
-    if (!['', 'override'].includes(item.text('valuesMerge'))) return onlyGap(' (valuesMerge is not supported)')
+    const onlyGap = (doubt: Doubt, cause: GapCause = { type: 'unsupported' }) =>
+      completedTask<Build>({ resources: [], gaps: [createChartGap(item, { doubt, cause }, values, object)] })
+    if (!chart) return onlyGap({ why: 'missing' }, { type: 'remote', source: remote })
+    if (valuesFiles.length < chartItem.valuesFiles.length) return onlyGap({ why: 'missing', about: 'a values file' })
+    if (!['', 'override'].includes(item.text('valuesMerge')))
+      return onlyGap({ why: 'not-evaluated', about: 'valuesMerge' })
 
     const name = item.text('releaseName') || 'release-name'
     const namespace = item.text('namespace') || kustomization.namespace || 'default'
@@ -56,27 +59,27 @@ export function inflateCharts(
   })
 }
 
-/**
- * Creates a gap, the record that some objects are unknown, for a "helmCharts" item that cannot be rendered. Answers
- * that these objects could change then say "depends on the chart redis", followed by `detail`.
- */
+/** Creates the gap for a "helmCharts" item that cannot be rendered. */
 function createChartGap(
   chartItem: StructReader,
-  { detail, cause }: { detail: string; cause: GapCause },
+  { doubt, cause }: { doubt: Doubt; cause: GapCause },
   values: readonly ValuesLayer[],
   kustomizationObject: KubernetesObject,
 ): Gap {
   // `whichrule diff` cannot compare unknown objects, so it compares the `inputs` that determine them: the chart
   // version, the values (which include "valuesInline"), and the item's remaining fields.
   const remainingFields = chartItem.keys().filter(key => key !== 'version' && key !== 'valuesInline')
+  const name = chartItem.text('name')
   return {
-    ...createGapForSource(
-      `the chart ${chartItem.text('name')}${detail}`,
-      cause,
-      scopeOfDestination(chartItem.text('namespace')),
-    ),
+    id: `chart ${name} ${formatDoubtSentence(doubt)}`,
+    title: `the chart ${name}`,
+    ...identifyChart(name, name),
+    ...doubt,
+    cause,
+    scope: scopeOfDestination(chartItem.text('namespace')),
     object: kustomizationObject,
-    ...(cause.type === 'remote' && { name: nameSource({ type: 'chart', name: chartItem.text('name') }) }),
+    at: chartItem.path,
+    ...(cause.type === 'remote' && { name: nameSource({ type: 'chart', name }) }),
     inputs: [
       versionInput(chartItem.text('version')),
       ...fieldInputs(kustomizationObject, chartItem.path, remainingFields),

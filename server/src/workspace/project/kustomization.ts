@@ -147,15 +147,16 @@ export function listPathItems({ object }: Kustomization, keys: readonly string[]
 
 /** Lists the gaps for a kustomization's remote resources and components. */
 function listRemoteGaps(field: (key: string) => unknown, object: KubernetesObject): Gap[] {
-  const listUrls = (key: string) =>
+  return ['resources', 'bases', 'components'].flatMap(key =>
     asList(field(key))
       .map(asText)
-      .filter(path => REMOTE.test(path))
-  return [
-    ...['resources', 'bases'].flatMap(listUrls).map(url => createRemoteGap(url, toRemoteResources(url))),
-    // A component changes its parent's resources, so it cannot be downloaded and built alone.
-    ...listUrls('components').map(url => createRemoteGap(url, undefined)),
-  ].map(gap => ({ ...gap, object }))
+      .flatMap((url, index) => {
+        if (!REMOTE.test(url)) return []
+        // A component changes its parent's resources, so it cannot be downloaded and built alone.
+        const gap = createRemoteGap(url, key === 'components' ? undefined : toRemoteResources(url))
+        return { ...gap, object, at: [key, index] }
+      }),
+  )
 }
 
 /** All files and folders that a kustomization needs. */
@@ -170,7 +171,10 @@ const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap 
   name: nameSource({ type: 'url', url }),
   // The id hides the text before an ambiguous "@", which may be the host and path, so compare the full URL in that
   // case.
-  inputs: [versionInput(readRevision(url)), ...(hasAmbiguousLogin(url) ? [{ name: 'url', text: url }] : [])],
+  inputs: [
+    versionInput(readRevision(url)),
+    ...(hasAmbiguousLogin(url) ? [{ name: 'url', title: 'the URL', text: url }] : []),
+  ],
 })
 
 /** "ref" wins over "version": kustomize 5.7, api/internal/git/repospec.go. */

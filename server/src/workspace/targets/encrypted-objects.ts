@@ -65,7 +65,7 @@ export function readEncryptedPolicy(object: KubernetesObject): Gap | undefined {
   const fileName = resolvePath(object.uri).split('/').at(-1) ?? ''
   return {
     id: `encrypted ${shape.noun} ${fileName}`,
-    reason: `the ${shape.noun} in ${fileName} (encrypted with SOPS)`,
+    title: `the ${shape.noun}`,
     cause: { type: 'encrypted' },
     name: nameSource({ type: 'encrypted', fileName }),
     scope: { ...(shape.isNamespaced ? scopeOfNamespace(fields) : IN_ALL_NAMESPACES), kinds: shape.kinds },

@@ -1,5 +1,6 @@
 /** Compares the inputs of a gap (a source that could not be read), such as the version and values of a remote chart. */
 
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import type { Release, ValuesLayer } from '../../helm/model/types.ts'
@@ -9,7 +10,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { parseStream } from '../../yaml/parse/stream.ts'
 import type { Path } from '../../yaml/path.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { hasSameValue } from '../../yaml/same-content.ts'
 import type { Entry, Node } from '../../yaml/tree.ts'
 import { listNodes } from '../../yaml/walk.ts'
@@ -22,7 +23,25 @@ export const VERSION = 'version'
 
 export const versionInput = (text: string): GapInput => ({ name: VERSION, text })
 
-export const valuesTextInput = (yaml: string): GapInput => ({ name: '', yaml })
+export const sourceInput = (text: string): GapInput => ({ name: 'chart', title: 'the repository or the name', text })
+
+export const releaseInput = (namespace: string, name: string): GapInput => ({
+  name: 'release',
+  title: 'the release name or namespace',
+  text: `${namespace}/${name}`,
+})
+
+/** A file that is compared as a whole, such as a patch. */
+export const fileInput = (name: string, path: string, text = ''): GapInput => ({ name, title: name, path, text })
+
+export const valuesTextInput = (yaml: string, path?: string): GapInput => ({ name: '', yaml, path })
+
+/** Returns the fields of a gap that say which chart was not read. A chart such as app-template has many releases. */
+export function identifyChart(chart: string | undefined, release: string): Pick<Gap, 'subject' | 'isChart'> {
+  const name = fileNameOfPath(chart ?? '')
+  const subject = name === '' ? `release ${release}` : `chart ${name}${name === release ? '' : ` (${release})`}`
+  return { subject: elidePlaceholders(subject), isChart: true }
+}
 
 export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly string[]): GapInput[] =>
   keys.map(name => ({ name, node: nodeAt(object.root, [...path, name]) }))
@@ -40,8 +59,8 @@ function inputsOfSetArgument(argument: string): GapInput[] {
 
 export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
   return layers.flatMap((layer): GapInput | GapInput[] => {
-    if ('file' in layer) return valuesTextInput(layer.file.text())
-    if ('root' in layer) return { name: '', node: layer.root }
+    if ('file' in layer) return valuesTextInput(layer.file.text(), layer.file.path)
+    if ('root' in layer) return { name: '', node: layer.root, path: layer.originOf([])?.file.path }
     return inputsOfSetArgument(layer.set)
   })
 }
@@ -51,8 +70,8 @@ export const inputsOfReleaseValues = ({ defaults = [], values }: Release): GapIn
   inputsOfValues([...defaults.map(file => ({ file })), ...values])
 
 /** Flattens a gap into a list of cache dependencies that can be compared by identity. */
-export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unknown[] => [
-  JSON.stringify([reason, cause, scope]),
+export const identityOfGap = ({ title, subject, why, about, message, cause, scope, inputs = [] }: Gap): unknown[] => [
+  JSON.stringify([title, subject, why, about, message, cause, scope]),
   ...inputs.flatMap(input => Object.values(input).flat()),
 ]
 
@@ -65,6 +84,17 @@ export function findChangedInputKeys(before: readonly GapInput[], after: readonl
   return [...new Set([...current.keys(), ...old.keys()])]
     .filter(key => !isSameValues(old.get(key), current.get(key)))
     .sort()
+}
+
+/** Returns the inputs that have each key. */
+export function groupInputsByKey(inputs: readonly GapInput[]): Map<string, GapInput[]> {
+  const leaves = inputs.flatMap(input => leavesOfInput(input).map(({ path }) => ({ path, input })))
+  return new Map(
+    Array.from(
+      groupBy(leaves, ({ path }) => path),
+      ([path, same]) => [path, same.map(({ input }) => input)],
+    ),
+  )
 }
 
 /** The keys whose last value is a placeholder, or a list with one. */
@@ -87,7 +117,7 @@ export function findDisabledKeys(before: readonly GapInput[], after: readonly Ga
 }
 
 const isSameText = (a: GapInput, b: GapInput | undefined): boolean =>
-  !('node' in a) && JSON.stringify(a) === JSON.stringify(b)
+  !('node' in a) && JSON.stringify({ ...a, offset: 0 }) === JSON.stringify({ ...b, offset: 0 })
 
 const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | string)[] = []): boolean =>
   a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))

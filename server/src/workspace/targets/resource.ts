@@ -6,6 +6,7 @@ import type { Chart } from '../../helm/render/chart.ts'
 import { type AddedLabels, createKubernetesObject, isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
+import { elidePlaceholders } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { formatFolderTitle } from '../files/paths.ts'
 
@@ -85,7 +86,8 @@ export const listReleases = (builds: readonly Build[]): ChartRelease[] => [
 
 export const createGapForSource = (source: string, cause: GapCause, scope = IN_TARGET): Gap => ({
   id: `source ${source}`,
-  reason: `the objects from ${source}`,
+  title: `the objects from ${source}`,
+  subject: source,
   cause,
   scope,
 })
@@ -136,11 +138,18 @@ export const withUnknownChange = (resource: Resource, folder: string, unreadPatc
   object: createKubernetesObject({ ...resource.object, changedBy: folder, unreadPatch }),
 })
 
-/** Names what was not read for an object with `changedBy`: "the changes that overlays/dev makes to Role web". */
-export function describeUnknownChange(object: KubernetesObject): string {
+/** Returns the gap of an object with `changedBy`: "the changes that overlays/dev makes to Role web". */
+export function toUnknownChangeGap(object: KubernetesObject): Gap {
   const { changedBy = '', unreadPatch, kind } = object
-  const changes = `the changes that ${formatFolderTitle(changedBy)} makes to ${kind} ${readObjectName(object).name}`
-  return unreadPatch === undefined ? changes : `${changes} (the patch ${unreadPatch} is not in these files)`
+  const title = elidePlaceholders(`${kind} ${readObjectName(object).name}`)
+  return {
+    id: `changes ${changedBy} ${title}`,
+    title: `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`,
+    subject: title,
+    ...(unreadPatch !== undefined && { why: 'missing', about: `the patch ${unreadPatch}` }),
+    cause: { type: 'unsupported', change: { by: changedBy, title } },
+    scope: IN_TARGET,
+  }
 }
 
 export const withAssumptions = (resource: Resource, assumptions: readonly string[]): Resource =>
@@ -167,7 +176,8 @@ export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
 const unreadGap = memoizeByObject(
   ({ path, unreadReason }: ChartFile): Gap => ({
     id: `unread ${path}`,
-    reason: `${path.split('/').slice(-2).join('/')} (${unreadReason})`,
+    title: formatFolderTitle(path),
+    message: unreadReason,
     cause: { type: 'unread' },
     // An unread manifest can contain any object. An unread link to a folder more likely points to build output.
     scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_TARGET,

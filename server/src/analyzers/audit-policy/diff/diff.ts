@@ -4,6 +4,7 @@
  */
 
 import type { AuditChange } from '../../../api/diff.ts'
+import type { Doubt } from '../../../api/doubt.ts'
 import type { AuditOutcome } from '../../../api/explanation.ts'
 import { mapVersions, type Suspect, VERSIONS } from '../../../objects/changes.ts'
 import { hasEncryptedValues } from '../../../objects/object.ts'
@@ -33,9 +34,12 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   const isSameText = objects.before?.document.text === objects.after?.document.text
   if (!object || (hasUnknownParts ? isSameText : !changes.isChanged(version, object))) return {}
   const wholePolicy: Suspect = { version, object, path: object.path }
-  const reportNotCompared = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([wholePolicy])[0] }] })
+  const reportNotCompared = (doubt: Doubt) => ({
+    notCompared: [{ ...doubt, subject: 'an audit policy', cause: changes.causes([wholePolicy])[0] }],
+  })
   const unknownPartsNotice =
-    hasUnknownParts && reportNotCompared(`the ${isEncrypted ? 'encrypted values' : 'template code'} of an audit policy`)
+    hasUnknownParts &&
+    reportNotCompared(isEncrypted ? { why: 'encrypted' } : { why: 'not-evaluated', about: 'its template code' })
   const [before, after] = VERSIONS.map(side =>
     objects[side]
       ? readAcceptedAuditPolicy(objects[side], minor)
@@ -43,7 +47,10 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   )
   if (!before || !after)
     return (
-      unknownPartsNotice || reportNotCompared(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
+      unknownPartsNotice ||
+      reportNotCompared(
+        after ? { why: 'invalid', about: 'the earlier version' } : { why: 'rejected', about: 'kube-apiserver' },
+      )
     )
   // Excepted requests are masked by prepending rules with level None. Failed logins cannot be masked, because no rule
   // can match only them.
@@ -56,7 +63,7 @@ export function diffAuditPolicies({ changes, except, ...compared }: Compared): D
   const changesWithDangers =
     differences && markAuditDangers(withTypicalExamples(differences, policies, minor), policies, after, minor)
   if (!changesWithDangers)
-    return reportNotCompared('an audit policy that is too different to find all requests that are logged differently')
+    return reportNotCompared({ why: 'over-limit', message: 'too many requests are logged differently' })
   const locateInVersions = (paths: readonly (Suspect['path'] | undefined)[]) =>
     VERSIONS.flatMap((side, i) =>
       objects[side] && paths[i] ? { version: side, object: objects[side], path: paths[i] } : [],

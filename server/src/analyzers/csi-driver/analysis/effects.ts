@@ -28,11 +28,21 @@ export function listDriverEffects({ stored }: DriverOf, version: Minor): Effect[
 
 type Stored = Pick<DriverOf, 'stored'>
 
+const VOLUMES_OF_MODE = { Persistent: 'PVC-backed volumes', Ephemeral: 'inline volumes' }
+
+const listVolumeKinds = (modes: readonly string[]): string[] =>
+  Object.entries(VOLUMES_OF_MODE).flatMap(([mode, volumes]) => (modes.includes(mode) ? volumes : []))
+
+/** Names the volumes that a change stops mounting, if there are any, and then those that remain. */
+export function formatLostModes({ stored: before }: Stored, { stored: after }: Stored): string | undefined {
+  const lost = listVolumeKinds(before.volumeLifecycleModes.filter(mode => !after.volumeLifecycleModes.includes(mode)))
+  return lost.length > 0
+    ? `No longer mounts ${lost.join(' and ')}. ${formatModes(after.volumeLifecycleModes)}`
+    : undefined
+}
+
 function formatModes(modes: readonly string[]): string {
-  const kinds = [
-    ...(modes.includes('Persistent') ? ['PVC-backed volumes'] : []),
-    ...(modes.includes('Ephemeral') ? ['inline volumes'] : []),
-  ]
+  const kinds = listVolumeKinds(modes)
   return kinds.length === 0 ? 'No volumes, because the modes are invalid.' : `Mounts ${kinds.join(' and ')}.`
 }
 

@@ -2,13 +2,16 @@
  * Describes how changes to CSIDrivers affect mounts. Objects are compared after defaulting, so writing out a default is
  * not a change.
  */
+
 import type { DriverChange } from '../../../api/diff.ts'
+import type { Doubt } from '../../../api/doubt.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { formatKindAndName, mapVersions, type Version } from '../../../objects/changes.ts'
+import { mapVersions, type Version } from '../../../objects/changes.ts'
 import { canDifferFromText, hasEncryptedValues, type KubernetesObject } from '../../../objects/object.ts'
+import type { ExplainContext } from '../../contract/context.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../contract/diff.ts'
 import { areModelsEqual } from '../../shared/compare-lists.ts'
-import { listDriverEffects } from '../analysis/effects.ts'
+import { formatLostModes, listDriverEffects } from '../analysis/effects.ts'
 import { type DriverOf, driversByName, readDriverWithDefaults } from '../model/driver-of.ts'
 import type { SpecField } from '../model/model.ts'
 import { specFields } from '../model/schema.ts'
@@ -53,16 +56,8 @@ function changesOf(
     return { driver: driverName, field, effect, mustRecreate: isImmutableDriverField(field, context.version), causes }
   }
   if (version === 'before') return { drivers: [entry('', REMOVED)] }
-  const existingObjects = oldObject ? [object, oldObject] : [object]
-  const unknownReason = existingObjects.some(hasEncryptedValues)
-    ? 'has encrypted values'
-    : 'is a template or has a syntax error'
-  const skipReason = existingObjects.some(canDifferFromText)
-    ? unknownReason
-    : existingObjects.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
-      'kube-apiserver rejects in one version'
-  if (skipReason)
-    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${skipReason}`, cause: causesAt()[0] }] }
+  const doubt = findDoubt(object, oldObject, context)
+  if (doubt) return { notCompared: [{ ...doubt, cause: causesAt()[0] }] }
   const newDriver = readDriverWithDefaults(object, context)
   const oldDriver = oldObject && readDriverWithDefaults(oldObject, context)
   const effects = listDriverEffects(newDriver, context.version)
@@ -70,8 +65,26 @@ function changesOf(
   const changedFields = (Object.keys(specFields) as SpecField[]).filter(
     field => !areModelsEqual(normalizeField(oldDriver, field), normalizeField(newDriver, field)),
   )
-  const describeEffect = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
+  const lostModes = formatLostModes(oldDriver, newDriver)
+  const describeEffect = (field: string) =>
+    (field === 'volumeLifecycleModes' && lostModes) || effects.find(({ fields }) => fields.includes(field))?.words
   return { drivers: changedFields.map(field => entry(field, describeEffect(field) ?? 'Has no effect now.')) }
+}
+
+function findDoubt(
+  object: KubernetesObject,
+  oldObject: KubernetesObject | undefined,
+  context: ExplainContext,
+): Doubt | undefined {
+  const objects = oldObject ? [object, oldObject] : [object]
+  if (objects.some(canDifferFromText))
+    return objects.some(hasEncryptedValues)
+      ? { why: 'encrypted' }
+      : { why: 'not-evaluated', about: 'template code or invalid YAML' }
+  if (analyzeDriver(object, context).rejected) return { why: 'rejected', about: 'kube-apiserver' }
+  return oldObject && analyzeDriver(oldObject, context).rejected
+    ? { why: 'invalid', about: 'the earlier version' }
+    : undefined
 }
 
 /**

@@ -39,7 +39,10 @@ export function diffMounts(compared: Compared): Required<Pick<DiffDraft, 'driver
     notCompared: added
       .filter(use => use.volume.inline && judge(use) === 'unknown')
       .map(use => ({
-        reason: `${formatVolume(use)}, whose CSIDriver is a template or has encrypted values`,
+        action: 'adds',
+        subject: formatVolume(use),
+        why: 'not-evaluated',
+        about: 'the template code or the encrypted values of its CSIDriver',
         cause: findCauses(use, compared)[0],
       })),
   }

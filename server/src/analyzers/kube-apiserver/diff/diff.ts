@@ -30,7 +30,7 @@ export function diffAuditFlags(compared: Compared, findStartErrors: FindStartErr
     ],
     notCompared: [
       ...shown.flatMap(change =>
-        'reason' in change ? { reason: change.reason, cause: findCauses(change.flag)[0] } : [],
+        'omission' in change ? { ...change.omission, cause: findCauses(change.flag)[0] } : [],
       ),
       ...(ofAddress.notCompared ?? []),
     ],
@@ -39,7 +39,12 @@ export function diffAuditFlags(compared: Compared, findStartErrors: FindStartErr
 
 const NOT_STARTING: FlagChange = {
   flag: '',
-  reason: 'a kube-apiserver that no longer starts. "whichrule check" shows why',
+  omission: {
+    subject: 'the flags of kube-apiserver',
+    why: 'rejected',
+    about: 'kube-apiserver',
+    message: 'it no longer starts',
+  },
 }
 
 /** Counts the errors of each rule, because the message of an old error changes with a path. */

@@ -5,6 +5,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { mapVersions, otherVersion, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { OmissionDraft } from '../../contract/diff.ts'
 import { describeLogLocation } from '../analysis/log-location.ts'
 import { findServersUsingFile, listFlagFilePaths } from '../analysis/named-files.ts'
 import { BACKENDS, STREAMS } from '../model/review.ts'
@@ -15,7 +16,7 @@ import { listEnablingFlags, POLICY_FLAG, type ServerSetup } from './setup.ts'
 /** An entry without its location, or a change that is not compared. */
 export type FlagChange =
   | Pick<AuditFlagChange, 'flag' | 'effect' | 'logs' | 'danger' | 'dependsOn' | 'isDangerUnknown'>
-  | { flag: string; reason: string }
+  | { flag: string; omission: Omit<OmissionDraft, 'cause'> }
 
 type Related = Versions<readonly KubernetesObject[]>
 
@@ -54,12 +55,22 @@ const describeStart = (before: ServerSetup | undefined): FlagChange => ({
 
 const describePartialLoss = (flag: string): FlagChange => ({
   flag,
-  reason: `the removal of --${flag} from a kube-apiserver whose other audit flags may be set elsewhere`,
+  omission: {
+    action: 'removes',
+    subject: `--${flag} of kube-apiserver`,
+    why: 'outside-files',
+    about: 'whether its other audit flags are set elsewhere',
+  },
 })
 
 const describeUnknownValue = (flag: string): FlagChange => ({
   flag,
-  reason: `--${flag} of kube-apiserver, whose value is a template or a variable`,
+  omission: {
+    action: 'changes',
+    subject: `--${flag} of kube-apiserver`,
+    why: 'unknown-value',
+    about: 'a template or a variable',
+  },
 })
 
 /** The policies themselves are compared by their own analyzer, if the files have both. */
@@ -69,7 +80,10 @@ function comparePolicyFile(servers: Versions<ServerSetup>, related: Related): Fl
   if (locateFile(before, POLICY_FLAG) === locateFile(after, POLICY_FLAG) || arePoliciesPaired(servers, related))
     return []
   const file = displayText(locateFile(after, POLICY_FLAG))
-  return [{ flag: POLICY_FLAG, reason: `the audit policy ${file}, which kube-apiserver now reads in place of another` }]
+  const subject = `kube-apiserver's audit policy to ${file}`
+  return [
+    { flag: POLICY_FLAG, omission: { action: 'changes', subject, why: 'missing', about: 'the old or the new policy' } },
+  ]
 }
 
 /** Returns the outermost known path of a flag's file, so that a new path in the container alone is not a change. */

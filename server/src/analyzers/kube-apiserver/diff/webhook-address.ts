@@ -26,7 +26,16 @@ export function diffWebhookAddress(compared: Compared): DiffDraft {
   const causes = compared.changes.causes([after])
   const [oldOrigin, origin] = [readOrigin(before.url), readOrigin(after.url)]
   if (oldOrigin === undefined || origin === undefined)
-    return { notCompared: [{ reason: 'the address of the audit webhook, which is not a plain URL', cause: causes[0] }] }
+    return {
+      notCompared: [
+        {
+          subject: 'the address of the audit webhook',
+          why: 'not-evaluated',
+          about: 'an address that is not a plain URL',
+          cause: causes[0],
+        },
+      ],
+    }
   const effect =
     origin === oldOrigin
       ? `Events are now sent to another URL on ${origin}.`

@@ -1,7 +1,7 @@
 /** Finds the gaps (sources that could not be read) whose policies could cancel a reported connection change. */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { canScopeHold, type Gap, mayAddObjects, remoteSourceOf } from '../../../cluster/gap.ts'
+import { canScopeHold, describeGap, type Gap, mayAddObjects, remoteSourceOf } from '../../../cluster/gap.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { listScalarTexts } from '../../../yaml/walk.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
@@ -56,7 +56,7 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
     gapsOf: ({ selectedEnd, pods, change }) =>
       change.openSides
         .flatMap(side => (side === change.side ? gapsOfEnds([selectedEnd], false) : gapsOfEnds(pods, true)))
-        .map(({ reason }) => reason),
+        .map(describeGap),
     notes: () => (hasDismissedChart ? [ASSUMPTION] : []),
   }
 }

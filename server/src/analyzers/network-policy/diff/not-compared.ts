@@ -1,17 +1,20 @@
 /** Lists the changed policies whose effect is missing from the diff's list of opened and closed connections. */
 
+import type { Doubt } from '../../../api/doubt.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
-import { formatKindAndName, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import { type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
-import type { DiffDraft } from '../../contract/diff.ts'
+import type { OmissionDraft } from '../../contract/diff.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { hasLearnedNames } from '../evaluate/selection.ts'
 import { allPolicyRules } from '../model/parts.ts'
 import type { NetworkVersion } from './ends.ts'
 
-type Omissions = NonNullable<DiffDraft['notCompared']>
+type Omissions = OmissionDraft[]
+
+const NOT_EVALUATED: Doubt = { why: 'not-evaluated' }
 
 /**
  * Lists the policy changes that a diff of connections cannot show: policies of unsupported engines, Cilium policies
@@ -24,8 +27,9 @@ export function listUncomparedPolicies(versions: Versions<NetworkVersion>, chang
       adminAndCiliumPolicies: ciliumAndAdminPolicies,
       lookups,
     } = versions[version].evaluator.index
-    const reportAt = (reason: string | false, object: KubernetesObject, path = object.path) =>
-      reason ? [{ reason, cause: changes.causes([{ version, object, path }])[0] }] : []
+    const reportAt = (subject: string, object: KubernetesObject, path = object.path, doubt = NOT_EVALUATED) => [
+      { subject, ...doubt, cause: changes.causes([{ version, object, path }])[0] },
+    ]
     const isNewOrGone = (object: KubernetesObject) => !changes.counterpart(version, object)
     const changedUnsupportedPolicies = unsupportedPolicies.filter(({ object }) =>
       version === 'after' ? changes.isChanged(version, object) : isNewOrGone(object),
@@ -35,22 +39,29 @@ export function listUncomparedPolicies(versions: Versions<NetworkVersion>, chang
       allPolicyRules(policy)
         .flatMap(({ filters = [] }) => (isNewOrGone(object) ? [] : filters))
         .filter(path => changes.differs({ version, object, path }))
-        .flatMap(path => reportAt(`the layer 7 rules of ${title}`, object, path))
+        .flatMap(path =>
+          reportAt(`the layer 7 rules of ${title}`, object, path, { ...NOT_EVALUATED, about: 'layer 7 rules' }),
+        )
     // An unchanged unknown part can hide the effect of any other change in its policy.
     const reportUnknownParts = ({ object, policy, title }: IndexedPolicy) =>
       (policy.extension?.unknownParts ?? [])
         .filter(({ path }) => version === 'after' || changes.differs({ version, object, path }))
-        .flatMap(part => reportAt(`${part.title} of ${title}`, object, part.path))
+        .flatMap(part => reportAt(title, object, part.path, { ...NOT_EVALUATED, about: part.title }))
     const reportOtherClusters = ({ object, policy, title }: IndexedPolicy) =>
       allPolicyRules(policy)
         .filter(({ peers }) => peers.some(({ target }) => target?.type === 'entity' && target.name === 'cluster-mesh'))
         .filter(({ path }) => changes.differs({ version, object, path }))
-        .flatMap(({ path }) => reportAt(`the other clusters of cluster-mesh in ${title}`, object, path))
+        .flatMap(({ path }) =>
+          reportAt(title, object, path, { why: 'outside-files', about: 'the other clusters of cluster-mesh' }),
+        )
     return [
-      ...changedUnsupportedPolicies.flatMap(({ title, object }) => reportAt(title, object)),
-      ...changedPolicies.flatMap(indexed =>
-        reportAt(version === 'after' && describeMissingEffect(indexed, lookups), indexed.object),
+      ...changedUnsupportedPolicies.flatMap(({ title, object }) =>
+        reportAt(title, object, object.path, { ...NOT_EVALUATED, about: 'this kind of policy' }),
       ),
+      ...changedPolicies.flatMap(indexed => {
+        const doubt = version === 'after' && explainMissingEffect(indexed, lookups)
+        return doubt ? reportAt(indexed.title, indexed.object, indexed.object.path, doubt) : []
+      }),
       ...[reportLayer7Changes, reportUnknownParts, reportOtherClusters].flatMap(report =>
         changedPolicies.flatMap(report),
       ),
@@ -62,10 +73,12 @@ export function listUncomparedPolicies(versions: Versions<NetworkVersion>, chang
  * Describes why a Cilium policy has no effect: Cilium rejects it, or its toFQDNs lacks a dns rule. The cluster can have
  * a dns rule that is not in the files.
  */
-function describeMissingEffect(indexed: IndexedPolicy, lookups: readonly string[]): string | false {
+function explainMissingEffect(indexed: IndexedPolicy, lookups: readonly string[]): Doubt | false {
   const rejection = indexed.policy.extension?.rejection
-  if (rejection) return `${indexed.title} (Cilium rejects it, because ${rejection})`
-  return lookups.length === 0 && hasLearnedNames(indexed) && `toFQDNs of ${indexed.title} (no dns rule in these files)`
+  if (rejection) return { why: 'rejected', about: 'Cilium', message: rejection }
+  return (
+    lookups.length === 0 && hasLearnedNames(indexed) && { why: 'missing', about: 'the dns rule that toFQDNs needs' }
+  )
 }
 
 /** Lists the policies that become a hook which Helm deletes when it has run. Like any hook, they are evaluated as if they stayed. */
@@ -76,7 +89,7 @@ export function listNewHooks(objects: readonly KubernetesObject[], changes: Obje
       const counterpart = changes.counterpart('after', object)
       if (!counterpart || isDeletedHook(counterpart)) return []
       const [cause] = changes.causes([{ version: 'after', object, path: [...object.path, 'metadata', 'annotations'] }])
-      return { reason: `${formatKindAndName(object)}, which becomes a hook that Helm deletes`, cause }
+      return { why: 'not-evaluated', about: 'a hook that Helm deletes after it has run', cause }
     })
 }
 

@@ -1,7 +1,7 @@
 /** Compares the connections of several installations. */
 
-import { titleOfTarget } from '../../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { listFirstNames } from '../../../base/wording.ts'
 import { listAllowedElsewhere } from './allowed-elsewhere.ts'
 import {

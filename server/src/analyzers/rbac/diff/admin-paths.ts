@@ -44,7 +44,10 @@ export function diffAdminPaths(
     notCompared: added
       .filter(({ path }) => !path.isCertain)
       .map(({ path, causes: [cause] }) => ({
-        reason: `whether ${formatIdentity(path.identity)} can become cluster-admin through ${formatRoute(path)}, which needs two folders that no file installs together`,
+        action: 'adds',
+        subject: `a path to cluster-admin for ${formatIdentity(path.identity)}, through ${formatRoute(path)}`,
+        why: 'outside-files',
+        about: 'whether the two folders of that path are installed together',
         cause,
       })),
   }

@@ -15,9 +15,9 @@ import { ANY_POD } from '../../../request/line/connection.ts'
 import { isWellKnownName } from '../../../request/line/well-known-ends.ts'
 import { ANY_NAMESPACE, OTHER, toApiRequest, toAuthorizationAttributes } from '../../../request/model/normalize.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
-import { describeUnreadSources } from '../../../workspace/answers/gaps.ts'
 import { findGapsWithParticipant } from '../../../workspace/answers/relevant-gaps.ts'
 import type { Condition } from '../../../workspace/answers/rows.ts'
+import { describeUnreadSources } from '../../../workspace/answers/unread-sources.ts'
 import { listDeclaredParticipants } from '../../../workspace/snapshot/declared-participants.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import { selectTargets } from '../../../workspace/target-selection/clusters.ts'
@@ -51,6 +51,7 @@ export interface UnknownName {
 
 /** Where the names of one request are looked up. */
 export interface NameScope {
+  snapshot: Snapshot
   /** The targets in the rows of the answer. They must have the accounts and workloads. */
   rowTargets: readonly Target[]
   /** These and all other built targets. A test can be about the namespace or the resources of another application. */
@@ -76,6 +77,7 @@ export function* findNameScope(request: Request, snapshot: Snapshot, options: An
     ...BUILT_IN_NAMESPACES,
   ]
   return {
+    snapshot,
     rowTargets,
     targets,
     namespaces,
@@ -230,13 +232,13 @@ function findUnknownParticipant(
 }
 
 /** Finds an unread source that may have an account or workload, or an object that an unknown change may rename to it. */
-function findGapCondition(participant: Participant, { rowTargets }: NameScope): Condition | undefined {
+function findGapCondition(participant: Participant, { rowTargets, snapshot }: NameScope): Condition | undefined {
   const kinds = participant.type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet']
   const gaps = findGapsWithParticipant(rowTargets, kinds, participant)
   const renamedObjects = rowTargets
     .flatMap(appliedObjects)
     .filter(object => kinds.includes(object.kind ?? '') && participant.name?.includes(readObjectName(object).name))
-  return describeUnreadSources(gaps.length > 0 ? [] : renamedObjects, gaps, [participant])[0]
+  return describeUnreadSources(gaps.length > 0 ? [] : renamedObjects, gaps, [participant], snapshot)[0]
 }
 
 const listDeclared = (type: Participant['type'], targets: readonly Target[]) =>

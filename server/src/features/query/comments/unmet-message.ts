@@ -2,10 +2,11 @@
 
 import type { Finding } from '../../../analyzers/contract/finding.ts'
 import { quoteValue } from '../../../analyzers/shared/quoting.ts'
-import { formatHeadline, formatTargetNames, withPeriod } from '../../../api/answer-notes.ts'
+import { formatHeadline, withPeriod } from '../../../api/answer-notes.ts'
 import type { Explanation } from '../../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../../api/installations.ts'
 import { isErrorStep, listLocatedReasons, listSentences } from '../../../api/sentences.ts'
+import { formatTargetNames } from '../../../api/target-names.ts'
 import type { Task } from '../../../base/task.ts'
 import { capitalize, listAnd } from '../../../base/wording.ts'
 import { canBeDownloaded } from '../../../cluster/gap.ts'

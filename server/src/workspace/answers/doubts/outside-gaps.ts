@@ -26,7 +26,12 @@ export function* findOutsideGaps<T>(context: QueryContext<T>, row: Row<T>): Task
     .filter(({ gaps }) => gaps.length > 0)
     .map(({ target, gaps }) => ({ ...target, resources: [], gaps: gaps.map(withoutGuessedKinds) }))
   if (others.length === 0) return []
-  return findGapConditions({ ...row, cluster: joinTargets(snapshot, [...targets, ...others], parts) }, selection, query)
+  return findGapConditions(
+    { ...row, cluster: joinTargets(snapshot, [...targets, ...others], parts) },
+    selection,
+    query,
+    snapshot,
+  )
 }
 
 /** A source that can have any policy is not known to have one that overrides a rule, such as an AdminNetworkPolicy. */

@@ -5,8 +5,8 @@ import { canScopeHold, type Gap } from '../../../cluster/gap.ts'
 import { ANYWHERE } from '../../target-selection/contents.ts'
 import type { Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
-import { describeUnreadSources } from '../gaps.ts'
 import type { Condition, Row } from '../rows.ts'
+import { describeUnreadSources } from '../unread-sources.ts'
 import { listOtherTargets } from './outside-gaps.ts'
 
 /** Finds the builds that kustomize rejects among the targets of a row, and among the overlays that include them. */
@@ -24,7 +24,7 @@ export function* findRejectedBuilds<T>(context: QueryContext<T>, row: Row<T>): T
       .filter(({ scope }) => canScopeHold({ namespaces: scope.namespaces }, { namespaces })),
     ...overlays.flatMap(listRejections),
   ]
-  return describeUnreadSources([], gaps.slice(0, 1), [])
+  return describeUnreadSources([], gaps.slice(0, 1), [], context.snapshot)
 }
 
 const listRejections = ({ gaps }: Target): Gap[] =>

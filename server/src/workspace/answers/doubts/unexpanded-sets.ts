@@ -7,8 +7,8 @@ import { canPrintKind } from '../../charts/template-kinds.ts'
 import { listPolicyKinds } from '../../target-selection/contents.ts'
 import { isEnabled, isEntryPoint, type Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
-import { describeUnreadSources } from '../gaps.ts'
 import type { Condition, Row } from '../rows.ts'
+import { describeUnreadSources } from '../unread-sources.ts'
 
 export const isUnexpandedSet = ({ cause }: Gap): boolean =>
   cause.type === 'unsupported' && cause.hasUnknownApplications === true
@@ -36,7 +36,7 @@ export function* findUnexpandedSets<T>({ snapshot, query }: QueryContext<T>, row
       const keys = listKeysOfPolicies(release, listPolicyKinds(query.analyzer.id))
       const setsKey = (text = '') => text.split(/\W+/).some(word => keys.includes(word))
       const gaps = sets.filter(gap => canSetInstall(gap, release) && setsKey(gap.object?.document.text))
-      return describeUnreadSources([], gaps, query.participants)
+      return describeUnreadSources([], gaps, query.participants, snapshot)
     })
   return conditions.slice(0, 1).map(condition => ({ ...condition, keepsVerdict: true }))
 }

@@ -1,7 +1,7 @@
 /** Leaves out what only a guess has joined to the pods: a chart whose policy is for its own pods, or a folder that nothing ties to them. */
 
 import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
-import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { completedTask } from '../../../base/task.ts'

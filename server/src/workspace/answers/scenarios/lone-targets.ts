@@ -1,6 +1,6 @@
 /** A request gives a chart or kustomization with its account or pods a row by itself. A list that names none tries each. */
 
-import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { completedTask, type Task } from '../../../base/task.ts'
 import { listDeclaredParticipants } from '../../snapshot/declared-participants.ts'
 import { selectsPodsOf } from '../../target-selection/policies.ts'

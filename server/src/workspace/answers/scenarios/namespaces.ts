@@ -2,7 +2,7 @@
 
 import type { Participant } from '../../../analyzers/contract/reads.ts'
 import { canSelectLabels, listNamespacesOfPeer, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
-import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import { type ChartTarget, isChart, toReleaseOptions } from '../../charts/chart-target.ts'
 import { hasNameAsWords } from '../../files/paths.ts'

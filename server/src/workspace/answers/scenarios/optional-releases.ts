@@ -1,6 +1,6 @@
 /** A script only installs a release in an "if" on some runs. A request about that release's own pods or account presupposes it. */
 
-import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { Task } from '../../../base/task.ts'
 import { completedTask } from '../../../base/task.ts'

@@ -1,7 +1,7 @@
 /** No file says which charts share a namespace, so the policies of other charts are tried at the ends of a connection. */
 
 import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
-import { titleOfTarget } from '../../../api/answer-notes.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { once } from '../../../base/memoize.ts'
 import { concatTask, mapTask, type Task } from '../../../base/task.ts'
 import type { Labels } from '../../../objects/selectors.ts'

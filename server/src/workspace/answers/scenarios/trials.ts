@@ -3,9 +3,9 @@
  * does to the answer.
  */
 
-import { titleOfTarget } from '../../../api/answer-notes.ts'
 import type { Remedy } from '../../../api/explanation.ts'
 import type { ValuesToggle } from '../../../api/target.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { completedTask, concatTask, type Task } from '../../../base/task.ts'
 import { CONFIG_FILE } from '../../../config/config.ts'

@@ -7,14 +7,16 @@
 
 import { type Participant, toPodsParticipant } from '../../../analyzers/contract/reads.ts'
 import { canIsolate, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
-import { titleOfTarget } from '../../../api/answer-notes.ts'
 import type { Remedy } from '../../../api/explanation.ts'
+import { titleOfTarget } from '../../../api/target-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
 import { isBuildError } from '../../../cluster/gap.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isPodsEnd } from '../../../request/line/connection.ts'
 import { isChart, toReleaseOptions } from '../../charts/chart-target.ts'
+import { describeGapAt } from '../../snapshot/gap-places.ts'
+import type { Snapshot } from '../../snapshot/snapshot.ts'
 import {
   ANYWHERE,
   canBeSameNamespace,
@@ -100,7 +102,7 @@ function* findCondition<T>(ends: readonly PlacedEnd[], context: QueryContext<T>)
     yield
   }
   for (const target of targets) {
-    const condition = describeFailedPolicies(target)
+    const condition = describeFailedPolicies(target, context.snapshot)
     for (const end of condition ? ends : []) if (!(yield* isIsolatedWhenTried(target, end, context))) return condition
   }
   return undefined
@@ -161,7 +163,7 @@ function describePolicy<T>(
   const name = [namespace, readObjectName(policy).name].filter(Boolean).join('/')
   return {
     reason: `${policy.kind} ${name} in ${titleOfTarget(context.snapshot.nameOf(target.path))}`,
-    remedy: chooseRemedy(namespace, end, listCopies(target, context.selection.releases)),
+    remedy: chooseRemedy(namespace, end, listCopies(target, context.selection.releases), context.snapshot),
     keepsVerdict: true,
   }
 }
@@ -198,23 +200,30 @@ const REPLACE_DEFAULT =
   'replace default with the real namespace. If it is default, add "namespace: default" to .whichrule.yaml'
 
 /** Advises naming the namespaces or fixing a template. It never advises --target, because that option only disables this check. */
-function chooseRemedy(policyNamespace: string, end: PlacedEnd, releasesWithPolicy: readonly Target[]): Remedy {
+function chooseRemedy(
+  policyNamespace: string,
+  end: PlacedEnd,
+  releasesWithPolicy: readonly Target[],
+  snapshot: Snapshot,
+): Remedy {
   if (policyNamespace !== ANYWHERE)
     return createRemedy('name-namespaces', end.participant.namespace === undefined ? NAME_BOTH_ENDS : REPLACE_DEFAULT)
   const failure = releasesWithPolicy.flatMap(({ gaps }) => gaps).find(isBuildError)
-  if (failure && end.targets.length === 0) return createRemedy('repair-template', `fix ${failure.reason}`)
+  if (failure && end.targets.length === 0)
+    return createRemedy('repair-template', `fix ${describeGapAt(failure, snapshot)}`)
   if (releasesWithPolicy.length > 0 && end.targets.length === 0)
     return createRemedy('name-namespaces', 'list your charts under "targets" in .whichrule.yaml, with their namespaces')
   return createRemedy('name-namespaces', "write the name of that policy's namespace in its metadata.namespace")
 }
 
 /** The policies of a chart without workloads can only be meant for other targets, also those that fail to render. */
-function describeFailedPolicies(target: Target): Condition | undefined {
+function describeFailedPolicies(target: Target, snapshot: Snapshot): Condition | undefined {
   if (!isChart(target) || !hasNoWorkloads(target)) return undefined
   const [failure] = findBuildErrors({ analyzer: 'network-policy', participants: [] }, target)
   const remedy = createRemedy(
     'repair-template',
     "fix the template, or add the value that it needs to the chart's values.yaml",
   )
-  return failure && { reason: failure.reason, unread: failure.reason, remedy, keepsVerdict: true }
+  const reason = failure && describeGapAt(failure, snapshot)
+  return reason === undefined ? undefined : { reason, unread: reason, remedy, keepsVerdict: true }
 }

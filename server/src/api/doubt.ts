@@ -1,0 +1,103 @@
+/** Why something cannot be judged. Answers, lists, expectations, diffs and the editor all take their words from here. */
+
+import { capitalize } from '../base/wording.ts'
+
+export type DoubtReason =
+  | 'not-downloaded'
+  | 'missing'
+  | 'skipped'
+  | 'encrypted'
+  | 'invalid'
+  | 'rejected'
+  | 'cannot-render'
+  | 'required-values'
+  | 'unknown-value'
+  | 'outside-files'
+  | 'not-evaluated'
+  | 'over-limit'
+  | 'disabled'
+  | 'replaced'
+  | 'not-applied'
+  | 'no-effect'
+
+export interface Doubt {
+  why: DoubtReason
+  /** What is missing, invalid or unknown, or who rejects it: "values-prod.yaml", "$DOMAIN", "kube-apiserver". */
+  about?: string | undefined
+  /** A parser's message, or another detail: 'no template "shop.name" is defined'. */
+  message?: string | undefined
+}
+
+interface ReasonWords {
+  /** Follows the name of a source, in parentheses. */
+  label(about: string | undefined): string
+  sentence(about: string | undefined): string
+  /** A report prints it once. The advice for downloads is a command, which each host words itself. */
+  advice?: string
+}
+
+const describeState = (state: string): ReasonWords => ({
+  label: about => (about === undefined ? state : `${about} is ${state}`),
+  sentence: (about = 'it') => `${about.startsWith('the ') || about === 'it' ? capitalize(about) : about} is ${state}`,
+})
+
+const describeFact = (label: string, sentence: string): ReasonWords => ({
+  label: () => label,
+  sentence: () => sentence,
+})
+
+const labelUnknown = (about: string | undefined): string => (about === undefined ? 'unknown' : `unknown: ${about}`)
+
+const RUN_CHECK = '"whichrule check" shows the error.'
+
+const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
+  'not-downloaded': describeState('not downloaded'),
+  missing: describeState('not in these files'),
+  skipped: describeState('not read'),
+  encrypted: describeState('encrypted'),
+  invalid: { ...describeState('invalid'), advice: 'Fix that first.' },
+  rejected: {
+    label: about => `${about} rejects it`,
+    sentence: about => `${about} rejects it`,
+    advice: RUN_CHECK,
+  },
+  'cannot-render': describeFact('cannot be rendered', 'It cannot be rendered'),
+  'required-values': {
+    ...describeFact('not set', 'Helm fails without further values'),
+    advice: 'If you pass them, list that target in .whichrule.yaml.',
+  },
+  'unknown-value': {
+    label: labelUnknown,
+    sentence: (about = 'a value') => `It depends on ${about}, which these files do not show`,
+    advice: 'Check the real values.',
+  },
+  'outside-files': {
+    label: labelUnknown,
+    sentence: about => `These files do not show ${about}`,
+    advice: 'Check that in the cluster.',
+  },
+  'not-evaluated': {
+    label: about => (about === undefined ? 'not evaluated' : `not evaluated: ${about}`),
+    sentence: (about = 'it') => `Whichrule does not evaluate ${about}`,
+  },
+  'over-limit': describeFact('too large', 'It exceeds a limit of Whichrule'),
+  disabled: {
+    ...describeFact('turned off', 'It is turned off in every installation in these files'),
+    advice: 'Check what it does if someone turns it on.',
+  },
+  replaced: describeFact('replaced', 'Every installation in these files replaces the changed default'),
+  'not-applied': describeFact('not applied', 'No compared target applies it'),
+  'no-effect': describeFact('no effect', 'These files show no effect'),
+}
+
+const withMessage = (text: string, message: string | undefined): string => (message ? `${text}: ${message}` : text)
+
+/** Names what an answer depends on: "the chart of HelmRelease shop/db at apps/db.yaml:7 (not downloaded)". */
+export const formatDoubtedSource = (title: string, { why, about, message }: Doubt, place?: string): string =>
+  `${title}${place === undefined ? '' : ` at ${place}`} (${withMessage(REASONS[why].label(about), message)})`
+
+/** "The chart is not downloaded", without a period. */
+export const formatDoubtSentence = ({ why, about, message }: Doubt): string =>
+  withMessage(REASONS[why].sentence(about), message)
+
+export const adviseOnDoubt = (why: DoubtReason): string | undefined => REASONS[why].advice

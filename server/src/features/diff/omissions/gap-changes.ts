@@ -1,0 +1,144 @@
+/** Says what the author did to a source that was not read, and where. */
+
+import { joinChanges } from '../../../api/uncompared-change.ts'
+import { isKustomization } from '../../../base/file-names.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import type { Gap } from '../../../cluster/gap.ts'
+import { describeGap, doubtOfGap, failedTemplateOf, isBuildError, needsValues } from '../../../cluster/gap.ts'
+import type { ObjectChanges, Version, Versions } from '../../../objects/changes.ts'
+import { mapVersions, otherVersion, VERSIONS } from '../../../objects/changes.ts'
+import { locateGap } from '../../../workspace/snapshot/gap-places.ts'
+import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
+import { VERSION } from '../../../workspace/targets/gap-inputs.ts'
+import { listReleases } from '../../../workspace/targets/resource.ts'
+import { isFileUnchanged } from '../inputs/changed-files.ts'
+import type { Comparison } from '../inputs/comparison.ts'
+import { formatVersions, listAccessKeys, listChangedInputs } from './changed-inputs.ts'
+import { findChangedLine } from './changed-line.ts'
+import type { Omission } from './omission.ts'
+import { actionOnFile, actionOnVersion, describeTemplate } from './omission.ts'
+
+interface Context {
+  snapshots: Versions<Snapshot>
+  comparison: Comparison
+  changes: ObjectChanges
+}
+
+type GapOmission = Omit<Omission, 'target'>
+
+/** The source is in both versions, and nothing more is known of its change. */
+export function describeEditedGap(gap: Gap, version: Version, { snapshots, comparison }: Context): GapOmission {
+  const place = locateGap(gap, snapshots[version])
+  const namedPaths = gap.cause.type === 'unsupported' ? (gap.cause.paths ?? []) : []
+  const hints = [...(place ? [{ ...place, version }] : []), ...namedPaths.map(path => ({ path }))]
+  const template = failedTemplateOf(gap)
+  const isInTemplate = template !== undefined && place !== undefined && !isFileUnchanged(place.path, snapshots)
+  const owners = comparison[version].filter(({ gaps }) => gaps.some(({ id }) => id === gap.id))
+  const subject = gap.subject ?? gap.title
+  return {
+    ...doubtOfGap(gap),
+    about: doubtOfGap(gap).about ?? nameUnreadPart(gap),
+    reason: describeGap(gap),
+    change: isInTemplate
+      ? { action: actionOnFile(place.path, snapshots), subject: describeTemplate(template) ?? subject }
+      : { action: 'changes', subject, ...(template !== undefined && { inputs: ['an input'] }) },
+    hints,
+    paths: (owners.length > 0 ? owners : comparison[version]).map(({ files }) => files),
+  }
+}
+
+/** In a sentence of its own, "it" could also mean the changed file. */
+function nameUnreadPart(gap: Gap): string | undefined {
+  if (gap.isChart) return 'the chart'
+  return gap.cause.type === 'remote' ? 'the source' : undefined
+}
+
+/** Only one version has the gap. Its source can be in both, as when a template starts to fail. */
+export function describeAddedOrRemovedGap(gap: Gap, version: Version, context: Context): GapOmission {
+  const edited = describeEditedGap(gap, version, context)
+  const { cause } = gap
+  const { subject } = edited.change
+  if (cause.type === 'missing' && version === 'after') {
+    const oldPath = context.snapshots.before
+      .project()
+      .files.find(({ path }) => `${path}/`.startsWith(`${cause.path}/`))?.path
+    const hints = oldPath === undefined ? edited.hints : [{ path: oldPath, version: 'before' } as const]
+    return { ...edited, hints, change: { action: oldPath === undefined ? 'adds' : 'removes', subject } }
+  }
+  if (!isSourceOneSided(gap, version, context)) {
+    const isInBaseline = version === 'before' && edited.change.action !== 'removes'
+    return { ...edited, isInBaseline }
+  }
+  return describeOneSidedSource(gap, version, context)
+}
+
+function describeOneSidedSource(gap: Gap, version: Version, context: Context): GapOmission {
+  const { inputs = [], subject = gap.title } = gap
+  const versions = gap.isChart ? formatVersions(inputs) : ''
+  const setKeys = gap.isChart && version === 'after' ? listAccessKeys(inputs) : []
+  return {
+    ...describeEditedGap(gap, version, context),
+    change: {
+      action: actionOnVersion(version),
+      subject,
+      ...(versions !== '' && { version: { [version]: versions } }),
+      ...(setKeys.length > 0 && { setKeys }),
+    },
+  }
+}
+
+function isSourceOneSided(gap: Gap, version: Version, { comparison, changes }: Context): boolean {
+  const { object, cause, applicationName } = gap
+  if (isBuildError(gap) || needsValues(gap) || ['values', 'missing', 'unread', 'limit'].includes(cause.type))
+    return false
+  if (cause.type === 'unsupported' && cause.change) return false
+  if (object && !isKustomization(object.uri) && cause.type !== 'dependency')
+    return !changes.counterpart(version, object)
+  // Only the other version of the chart may be downloaded.
+  return !listReleases(comparison[otherVersion(version)]).some(({ release }) => release.name === applicationName)
+}
+
+/** Returns one omission for each file with changed inputs. The gaps have one id, and can be the charts of one Application. */
+export function describeChangedInputs(gaps: Versions<readonly Gap[]>, context: Context): GapOmission[] {
+  const bySubject = mapVersions(version => groupBy(gaps[version], ({ subject }) => subject))
+  const hasOneSubject = VERSIONS.every(version => bySubject[version].size === 1)
+  if (hasOneSubject) return compareInputs(gaps, context)
+  return [...new Set([...bySubject.after.keys(), ...bySubject.before.keys()])].flatMap(subject => {
+    const { before, after } = mapVersions(version => bySubject[version].get(subject))
+    if (before && after) return compareInputs({ before, after }, context)
+    const version = after ? 'after' : 'before'
+    return (after ?? before ?? []).map(gap => describeOneSidedSource(gap, version, context))
+  })
+}
+
+function compareInputs(gaps: Versions<readonly Gap[]>, context: Context): GapOmission[] {
+  const [gap] = gaps.after
+  const inputs = mapVersions(version => gaps[version].flatMap(each => each.inputs ?? []))
+  const changedInputs = gap ? listChangedInputs(inputs, gap.isChart === true, context.snapshots) : []
+  if (!gap || changedInputs.length === 0) return []
+  const edited = describeEditedGap(gap, 'after', context)
+  const subject = gap.subject ?? gap.title
+  const located = changedInputs.map(({ change, hints, key, isRemoval }) => {
+    // The inputs of a release are mostly written in it, where its line is the better start.
+    const ownHints = edited.hints ?? []
+    const allHints = hints.map(
+      hint => (hint.line === undefined && ownHints.find(({ path }) => path === hint.path)) || hint,
+    )
+    const search = {
+      hints: [...allHints, ...ownHints],
+      paths: edited.paths,
+      key: 'version' in change ? findVersionKey(gap) : key,
+      isRemoval,
+    }
+    const changedLine = findChangedLine(search, context.snapshots)
+    return { changedLine, change: { action: 'changes', subject, ...change } as const }
+  })
+  return Array.from(groupBy(located, ({ changedLine }) => changedLine?.uri).values(), ([first, ...others]) => ({
+    ...edited,
+    changedLine: first.changedLine,
+    change: joinChanges([first.change, ...others.map(({ change }) => change)]),
+  }))
+}
+
+const findVersionKey = ({ object }: Gap): string =>
+  object?.kind?.startsWith('Application') ? 'targetRevision' : VERSION

@@ -1,0 +1,82 @@
+/** Turns the changes that were not compared into blocks: one for each changed file and reason. */
+
+import { withPeriod } from '../../api/answer-notes.ts'
+import type { NotCompared } from '../../api/diff.ts'
+import { adviseOnDoubt, formatDoubtSentence } from '../../api/doubt.ts'
+import { distinguishTargets, isTargetEvident } from '../../api/target-names.ts'
+import { formatChange, joinChanges } from '../../api/uncompared-change.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { cutList, formatQuantity, listAnd, NAMES_LIMIT, PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
+import type { DraftBlock } from './blocks.ts'
+import { distinct } from './blocks.ts'
+import type { DraftLine } from './lines.ts'
+
+export const BROKEN_TITLE = 'Broken by the change'
+
+/** Blocks with the same reason follow each other, so that a report can print it once. The first one has the advice. */
+export function draftOmissionBlocks(items: readonly NotCompared[]): DraftBlock[] {
+  const hasSeveralTargets = listTargets(items).length > 1
+  const sorted = items.toSorted((a, b) => Number(b.isError === true) - Number(a.isError === true))
+  return [...groupBy(sorted, ({ isError, why }) => `${isError} ${why}`).values()].flatMap(ofReason => {
+    const blocks = Array.from(groupByFile(ofReason), ofFile => toBlock(ofFile, hasSeveralTargets))
+    const advice = adviseOnDoubt(ofReason[0].why)
+    return [...groupBy(blocks, ({ doubt }) => doubt).values()].flatMap((alike, i) =>
+      alike.map(block => (i === 0 && advice ? { ...block, doubt: `${block.doubt} ${advice}` } : block)),
+    )
+  })
+}
+
+const groupByFile = (items: readonly NotCompared[]) =>
+  groupBy(items, ({ changedLine, why }) => `${why} ${changedLine?.uri}`).values()
+
+/** Several targets can have the same change, and each can name other keys. */
+const groupByChange = (items: readonly NotCompared[]) => [
+  ...groupBy(items, ({ change: { action, subject } }) => `${action} ${subject}`).values(),
+]
+
+/** "2 changes". Equal changes of several targets count once. */
+export const countChanges = (items: readonly NotCompared[]): string =>
+  formatQuantity([...groupByFile(items)].flatMap(groupByChange).length, 'change')
+
+const listTargets = (items: readonly NotCompared[]): string[] =>
+  distinct(items.map(({ target }) => target)).filter(Boolean)
+
+function toBlock(items: readonly [NotCompared, ...NotCompared[]], hasSeveralTargets: boolean): DraftBlock {
+  const [{ isError, changedLine }] = items
+  const targets = listTargets(items)
+  const namesTargets =
+    targets.length > 1 || (hasSeveralTargets && targets.length === 1 && !isTargetEvident(targets, changedLine?.uri))
+  const affects = namesTargets ? [`Affects ${listAnd(shortenList(distinguishTargets(targets), NAMES_LIMIT))}.`] : []
+  return {
+    titles: isError ? [BROKEN_TITLE] : [],
+    location: undefined,
+    targets,
+    lines: groupByChange(items)
+      .map(toLine)
+      .sort((a, b) => lineOf(a) - lineOf(b)),
+    doubt: [...describeDoubts(items), ...affects].join(' '),
+  }
+}
+
+const lineOf = ({ omission }: DraftLine): number => omission?.changedLine?.range?.start.line ?? 0
+
+function toLine(items: readonly [NotCompared, ...NotCompared[]]): DraftLine {
+  // An item that names a key has the line of that key.
+  const { changedLine } = items.find(({ change }) => change.version ?? change.setKeys ?? change.removedKeys) ?? items[0]
+  const change = joinChanges([items[0].change, ...items.map(item => item.change)])
+  return {
+    sign: '?',
+    text: formatChange(change),
+    omission: { change, ...(changedLine && { changedLine }) },
+    reasons: distinct(items.map(({ reason }) => reason)),
+  }
+}
+
+function describeDoubts(items: readonly NotCompared[]): string[] {
+  const current = items.filter(({ isInBaseline }) => !isInBaseline)
+  const sentences = (current.length > 0 ? current : items).map(
+    item => `${item.isInBaseline ? 'Before the change: ' : ''}${withPeriod(formatDoubtSentence(item))}`,
+  )
+  const { shown, more } = cutList(distinct(sentences), PHRASES_LIMIT)
+  return [...shown, ...(more ? [`${more} like that.`] : [])]
+}

@@ -1,0 +1,62 @@
+/** Words the sources that an answer or a list depends on, and that were not read. */
+
+import type { Participant } from '../../analyzers/contract/reads.ts'
+import { formatDoubtedSource } from '../../api/doubt.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { describeGap, doubtOfGap, isGapNamed } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { hasUnknownChanges } from '../../objects/object.ts'
+import { describeGapAt, formatGapPlace } from '../snapshot/gap-places.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { toUnknownChangeGap } from '../targets/resource.ts'
+import type { Condition } from './rows.ts'
+
+/** A longer phrase is hard to read, and "whichrule targets" lists all sources. */
+const MOST_CHARACTERS = 150
+
+/** Several releases or rows can have one source. */
+export const distinctGaps = (gaps: readonly Gap[]): Gap[] => distinctBy(gaps, describeGap)
+
+/**
+ * Returns one condition for the gaps, and for the first of `objects` that has an unknown change. A gap is named if
+ * it is the only source, or has the name of a participant. Naming an arbitrary one would suggest that it is the cause.
+ */
+export function describeUnreadSources(
+  objects: readonly KubernetesObject[],
+  gaps: readonly Gap[],
+  participants: readonly Participant[],
+  snapshot: Snapshot,
+): Condition[] {
+  const changes = objects
+    .filter(hasUnknownChanges)
+    .slice(0, 1)
+    .map(object => ({ ...toUnknownChangeGap(object), object }))
+  const sources = distinctGaps([...changes, ...gaps])
+  if (sources.length === 0) return []
+  // A result always says that it hit one of Whichrule's own limits.
+  const firstLimit = sources.find(({ cause }) => cause.type === 'limit')
+  const isLikely = (gap: Gap, index: number) =>
+    index < changes.length || gap === firstLimit || participants.some(participant => isGapNamed(gap, participant))
+  const named = (sources.length === 1 ? sources : sources.filter(isLikely)).map(gap => describeGapAt(gap, snapshot))
+  const unread = named.length > 0 ? fitList(named, sources.length, 'source') : countSources(sources, snapshot)
+  return [{ reason: unread, unread, gaps }]
+}
+
+/** "9 sources at apps/a.yaml:6, apps/b.yaml:6 and 7 more (not downloaded)" */
+function countSources(gaps: readonly Gap[], snapshot: Snapshot): string {
+  const [why = 'skipped', ...otherReasons] = new Set(gaps.map(gap => doubtOfGap(gap).why))
+  const places = gaps.slice(0, 2).flatMap(gap => formatGapPlace(gap, snapshot) ?? [])
+  return formatDoubtedSource(
+    formatQuantity(gaps.length, 'source'),
+    { why: otherReasons.length > 0 || why === 'rejected' ? 'skipped' : why },
+    places.length > 0 ? fitList([...new Set(places)], gaps.length - places.length + new Set(places).size) : undefined,
+  )
+}
+
+/** Lists the first text, and as many others as fit. */
+function fitList(texts: readonly string[], total: number, noun?: string): string {
+  const shown = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join(', ').length <= MOST_CHARACTERS)
+  return listAnd(shown.length < total ? [...shown, formatMore(total - shown.length, noun)] : shown)
+}
