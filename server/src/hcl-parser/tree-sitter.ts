@@ -56,11 +56,36 @@ function createReader(text: string): { read(index: number): string; isExhausted(
   return { read, isExhausted: () => remaining < 0 }
 }
 
+/** The log has a line for each character. */
+const MAX_LOGGED_LENGTH = 200_000
+
+/** A tree only shows what the recovery skipped, which can start many lines earlier. The log says where the parser got stuck. */
+function findProblem(parser: Parser, text: string): { start: number; message: string } | undefined {
+  if (text.length > MAX_LOGGED_LENGTH) return undefined
+  let step = ''
+  let isStuck = false
+  parser.setLogger(line => {
+    if (!isStuck && line.startsWith('process ')) step = line
+    isStuck ||= line.startsWith('resume ')
+  })
+  parser.parse(createReader(text).read, null, { progressCallback: () => isStuck })?.delete()
+  parser.setLogger(null).reset()
+  if (!isStuck) return undefined
+  const [, row = '0', column = '0'] = /row:(\d+), col:(\d+)/.exec(step) ?? []
+  // The column counts the bytes of UTF-16, up to the end of the last valid token.
+  const end = text.split('\n', Number(row)).reduce((sum, { length }) => sum + length + 1, Number(column) / 2)
+  const start = end + text.slice(end).search(/\S|$/)
+  const char = text.charAt(start)
+  const token = /[{}[\]()=,:]/.test(char) ? `"${char}"` : 'text'
+  return { start, message: `invalid HCL: unexpected ${char === '' ? 'end of file' : token}` }
+}
+
 export async function startTreeSitter(): Promise<HclParser> {
   await Parser.init({ wasmBinary: unpack(RUNTIME), locateFile: () => '' })
   const parser = new Parser().setLanguage(await Language.load(unpack(GRAMMAR)))
-  return {
-    parse(text) {
+  const result = {
+    findProblem: (text: string) => findProblem(parser, text),
+    parse(text: string) {
       const { read, isExhausted } = createReader(text)
       // The recovery from an error can take quadratic time, and its result is not used.
       const tree = parser.parse(read, null, { progressCallback: ({ hasError }) => hasError })
@@ -72,4 +97,5 @@ export async function startTreeSitter(): Promise<HclParser> {
       return root
     },
   }
+  return result
 }

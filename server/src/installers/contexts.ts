@@ -33,7 +33,13 @@ const withUnknownClusters = (plan: InstallPlan): InstallPlan => ({
     ...release,
     unknown: [
       ...release.unknown,
-      { title: 'one of too many contexts', text: release.context ?? '', affectsAllObjects: true },
+      {
+        title: 'the kubectl context',
+        why: 'over-limit' as const,
+        message: 'there are too many contexts',
+        text: release.context ?? '',
+        affectsAllObjects: true,
+      },
     ],
   })),
 })

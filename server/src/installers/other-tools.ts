@@ -112,7 +112,8 @@ function mergeCopies(copies: readonly LocalRelease[], file: ChartFile): Installe
     values: [],
     unknown: [
       {
-        title: `the values that ${tool.name} sets`,
+        title: `the ${tool.name} configuration`,
+        why: 'not-evaluated',
         text: [...texts].join('\n'),
         keys: keys.some(hasPlaceholder) ? undefined : keys,
       },

@@ -1,6 +1,6 @@
 /** A script or a file of Terraform that is too large, or cannot be read, can install anything. */
 
-import { fileNameOfPath, isScriptFileName, isTerraformFile } from '../base/file-names.ts'
+import { isScriptFileName, isTerraformFile } from '../base/file-names.ts'
 import type { InstallerReader } from './plan.ts'
 
 export const listSkippedInstallers: InstallerReader = ({ files }) =>
@@ -14,5 +14,5 @@ export const listSkippedInstallers: InstallerReader = ({ files }) =>
       file,
       inputs: [],
       releases: [],
-      unread: [{ title: `${fileNameOfPath(file.path)} (${file.unreadReason})`, text: '', affectsAllObjects: true }],
+      unread: [{ title: file.path, why: 'skipped', message: file.unreadReason, text: '', affectsAllObjects: true }],
     }))

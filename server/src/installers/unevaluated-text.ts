@@ -1,6 +1,7 @@
 /** Searches the text of pipelines and programs that are not evaluated. */
 
 import { groupBy } from '../base/group-by.ts'
+import type { ChartFile, Origin } from '../helm/model/types.ts'
 
 /** Keeps the offsets. */
 export const blankCommentLines = (text: string): string =>
@@ -31,4 +32,18 @@ export function describeWithDefinitions(texts: readonly string[], fileText: stri
       for (const further of listReadVariables(line)) names.add(further)
     }
   return Array.from(relevant, text => text.trim()).join('\n')
+}
+
+/** Finds the first of some texts that a file has outside of its comments. The fallback is the start of the file. */
+export function locateText(file: ChartFile, ...texts: string[]): Origin {
+  const code = blankCommentLines(file.text())
+  const match = texts.find(text => text !== '' && code.includes(text)) ?? ''
+  const start = code.indexOf(match)
+  return { file, start, end: start + match.length }
+}
+
+/** A long command has one flag in each line. The fallback is the whole command. */
+export function locateInCommand(command: Origin, text: string): Origin {
+  const at = text === '' ? -1 : command.file.text().slice(command.start, command.end).indexOf(text)
+  return at < 0 ? command : { file: command.file, start: command.start + at, end: command.start + at + text.length }
 }

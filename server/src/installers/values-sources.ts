@@ -14,6 +14,8 @@ export interface ValuesSource {
   /** The content of `layer`, unless that is an argument of --set. */
   values?: Dict
   unknown?: Unknown
+  /** One item for each placeholder in `layer`. */
+  placeholders?: readonly Unknown[]
   editableFile?: string
 }
 
@@ -31,3 +33,6 @@ export function mergeSources(sources: readonly ValuesSource[]): Dict {
     if (layer && 'set' in layer) attempt(() => applySetArgument(merged, layer.set, layer.isString === true))
   return merged
 }
+
+export const listPlaceholders = (sources: readonly ValuesSource[]): Unknown[] =>
+  sources.flatMap(({ placeholders = [] }) => placeholders)

@@ -28,7 +28,7 @@ const CASES: Record<string, Case[]> = {
     [
       'unknown sources',
       `set -- $A\n${HELM} $EXTRA "$@" -f "$V" -f gone.yaml --set $K=1 --post-renderer x`,
-      ['?/app <$V> <the file gone.yaml> <$K> <$@> <a post-renderer> <$EXTRA>'],
+      ['?/app <$V> <gone.yaml> <$K> <$@> <a post-renderer> <$EXTRA>'],
     ],
     ['a variable that picks a file', `${HELM} -n $1 -f env/$1.yaml`, DEV_AND_PROD],
     ['the default file first', `E=\${E:-prod}\n${HELM} -n $E -f env/$E.yaml`, DEV_AND_PROD.toReversed()],
@@ -196,7 +196,8 @@ describe('helm commands', () => {
   })
 
   it('keeps the text of an unknown source if another flag changes', () => {
-    const readUnknown = (flags: string) => read(SCRIPT, `${HELM} ${flags} -f $V`)[0]?.releases[0]?.unknown
+    const readUnknown = (flags: string) =>
+      read(SCRIPT, `${HELM} ${flags} -f $V`)[0]?.releases[0]?.unknown.map(({ text }) => text)
     expect(readUnknown('--timeout $T')).toEqual(readUnknown(''))
   })
 
@@ -266,11 +267,9 @@ describe('limits', () => {
     const nest = (count: number): string => `${'ifeq (a,a)\n'.repeat(count)}N = a\n${'endif\n'.repeat(count)}`
     const rule = `go:\n\t${HELM} -n $(N)`
     expect(format('Makefile', nest(makeConditionals) + rule)).toEqual(['@go a/app'])
-    expect(format('Makefile', nest(makeConditionals + 2) + rule)).toEqual([
-      'unread ?/? <conditionals that are nested too deeply>',
-    ])
+    expect(format('Makefile', nest(makeConditionals + 2) + rule)).toEqual(['unread ?/? <Makefile>'])
     expect(format('Makefile', `include a.mk\n${rule}`, { 'a.mk': nest(makeConditionals + 2) })).toEqual([
-      '@go unread ?/? <commands that are too complex to evaluate>',
+      '@go unread ?/? <Makefile>',
     ])
   })
 
@@ -278,9 +277,7 @@ describe('limits', () => {
     const chain = (count: number): string =>
       `go: N = a\ngo: t0\n${Array.from({ length: count }, (_, at) => `t${at}: t${at + 1}\n`).join('')}\t${HELM} -n $(N)`
     expect(format('Makefile', chain(prerequisites - 1))[0]).toBe('@go a/app')
-    expect(format('Makefile', chain(prerequisites))[0]).toBe(
-      '@go unread ?/? <a Make target with too many prerequisites>',
-    )
+    expect(format('Makefile', chain(prerequisites))[0]).toBe('@go unread ?/? <Makefile>')
   })
 
   it('reports a script that is nested too deeply', () => {

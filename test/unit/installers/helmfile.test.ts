@@ -284,19 +284,18 @@ describe('helmfiles that cannot be evaluated', () => {
     ['a missing key', `${WEB}  namespace: {{ .Values.a }}`, ':4'],
     ['invalid YAML', `${WEB}  a: b: c`, ':4'],
     ['a remote base', `bases: ["git::https://example.com/a"]\n${WEB}`, ':1'],
-    ['a recursive base', `bases: [${ROOT}]\n${WEB}`, ''],
+    ['a recursive base', `bases: [${ROOT}]\n${WEB}`, ':1'],
     ['a recursive template', `{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}\n${WEB}`, ':1'],
     ['a huge loop', `{{ range until 9999 }}{{ range until 9999 }}{{ end }}{{ end }}\n${WEB}`, ':1'],
     ['aliases that double', `a0: &a0 1\n${bomb}\n${WEB}`, ':10'],
   ])('%s', (_, text, line) => {
-    const title = `${ROOT}${line}, which cannot be evaluated`
     const [plan] = readTexts({ [ROOT]: text })
     assert.deepEqual(
-      plan?.unread.map(unknown => unknown.title),
-      [title],
+      plan?.unread.map(({ title, origin }) => `${title}:${text.slice(0, origin?.start).split('\n').length}`),
+      [ROOT + line],
     )
     const { name, chart, unknown } = readRelease(text)
-    assert.deepEqual([name, chart, unknown[0]?.title], [undefined, { type: 'local', folder: 'shop' }, title])
+    assert.deepEqual([name, chart, unknown[0]?.title], [undefined, { type: 'local', folder: 'shop' }, ROOT])
   })
 
   test('templates that give no release are not read', () => {

@@ -26,7 +26,7 @@ function readFingerprint(texts: Record<string, string>, value = 'a'): string | u
   const files = toInstallerFiles(toFiles({ 'infra/main.tf': MAIN, ...Object.fromEntries(filled) }))
   const [plan] = readTerraform({ ...files, hclParser })
   assert.equal(plan?.releases.length, 1)
-  return plan.releases[0]?.placeholderSources
+  return plan.releases[0]?.placeholderSources?.map(({ text }) => text).join() || undefined
 }
 
 test.each<Record<string, string>>([

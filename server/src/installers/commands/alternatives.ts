@@ -32,7 +32,7 @@ function describeLayer(layer: ValuesLayer): unknown {
 }
 
 const describeRelease = ({ chart, name, namespace, values, unknown }: InstalledRelease): string =>
-  JSON.stringify([chart, name, namespace, values.map(describeLayer), unknown])
+  JSON.stringify([chart, name, namespace, values.map(describeLayer), unknown.map(({ origin: _, ...source }) => source)])
 
 function identifyChart({ release: { chart } }: ReadRelease): string {
   if (chart.type === 'unknown') return ''
@@ -65,6 +65,7 @@ function adjust(base: ReadRelease, next: ReadRelease): ReadRelease {
   )
   const toUnknown = (layer: ValuesLayer): Unknown => ({
     title: 'a conditional helm upgrade',
+    origin: next.call.origin,
     text: JSON.stringify(describeLayer(layer)),
     keys: 'set' in layer ? readSetKeys(layer.set) : undefined,
   })
@@ -88,7 +89,7 @@ function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
     const ways: ReadRelease[] = []
     for (const read of group) {
       const base = read.reusesValues ? ways.pop() : undefined
-      const previous = { title: 'the values of the installed release', text: '--reuse-values' }
+      const previous = { title: 'the flag --reuse-values', origin: read.call.origin, text: '--reuse-values' }
       const unknown = [...read.release.unknown, ...(read.reusesValues ? [previous] : [])]
       ways.push(base ? adjust(base, read) : { ...read, release: { ...read.release, unknown } })
     }
@@ -110,7 +111,14 @@ function listVariants(reads: readonly ReadRelease[], labels: Variant['labels'], 
   const ways = listWays(reads)
   const count = ways.reduce((most, { length }) => Math.max(most, length), 0)
   if (count > room) {
-    const unknown = [{ title: 'further helm commands', text: ways.flat().map(describeRelease).join() }]
+    const unknown: Unknown[] = [
+      {
+        title: 'a further helm command',
+        why: 'over-limit',
+        message: 'the release is installed in too many ways',
+        text: ways.flat().map(describeRelease).join(),
+      },
+    ]
     const releases = ways.flatMap(([first, second]) =>
       first ? [second ? { ...first, unknown: [...first.unknown, ...unknown] } : first] : [],
     )
@@ -273,7 +281,9 @@ export function readJobs(
     } catch (error) {
       // The budget throws this error, and so does a stack overflow in the parser.
       if (!(error instanceof RangeError)) throw error
-      const unread = [{ title: 'commands that are too complex to evaluate', text }]
+      const unread: Unknown[] = [
+        { title: file.path, why: 'over-limit', message: 'its commands are too complex to evaluate', text },
+      ]
       const inputs = parts.filter(part => part !== file).map(({ path }) => path)
       return [{ name: job.name, tool: 'helm', file, inputs, releases: [], unread }]
     }

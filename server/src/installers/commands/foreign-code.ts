@@ -9,11 +9,12 @@ import { memoize } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { blankCommentLines, describeWithDefinitions, splitLogicalLines } from '../unevaluated-text.ts'
+import { blankCommentLines, describeWithDefinitions, locateText, splitLogicalLines } from '../unevaluated-text.ts'
 import { mayHaveCommands } from './callers.ts'
 import { listGuardedPieces } from './code-pieces.ts'
 import { parseArguments } from './flags.ts'
 import { placeCall } from './foreign-charts.ts'
+import { withoutMessages } from './messages.ts'
 import type { CodePiece } from './program-strings.ts'
 import type { HelmCall, Job, Run } from './programs.ts'
 import { Scope } from './scope.ts'
@@ -94,7 +95,11 @@ export function runForeignCode(pieces: readonly CodePiece[], text: string, file:
   const calls = run.calls.splice(before).flatMap(call => placeCall(call, text, run))
   run.calls.push(...calls.map(call => withUnknownOrder(call, text, run)))
   if (calls.length > 0)
-    run.passed.push({ title: 'a variable of a helm command', text: describeInputs(pieces, text, file) })
+    run.passed.push({
+      title: 'a variable of a helm command',
+      origin: calls[0]?.origin,
+      text: describeInputs(pieces, text, file),
+    })
 }
 
 const WRITE = /\b(?:sed|yq|cp|mv|envsubst|write\w*|Out-File|Set-Content)\b| >|, *["']w["']/
@@ -106,7 +111,7 @@ function withUnknownOrder(call: HelmCall, text: string, { symbols }: Run): HelmC
   const edits = text
     .split('\n')
     .filter(line => fileNames.some(name => line.includes(name)) && WRITE.test(line) && !line.includes('helm '))
-  const reused = `--${symbols.computed('--reuse-values', 'the values of the installed release')}`
+  const reused = `--${symbols.computed('--reuse-values', 'the flag --reuse-values')}`
   const words = call.words.map(word => (word.endsWith('reuse-values') ? reused : word))
   if (edits.length > 0) words.push(`--${symbols.computed(edits.join(), 'an edit of a values file')}`)
   return { ...call, words }
@@ -118,7 +123,9 @@ function describeInputs(pieces: readonly CodePiece[], text: string, { path }: Ch
   const isFollowed =
     /ya?ml$|Jenkinsfile|groovy$/.test(path) &&
     codes.every(code => (code.match(/\$\{\w+\}|\ue000/g) ?? []).every(each => text.includes(each)))
-  return isFollowed ? describeWithDefinitions(codes, text) : blankCommentLines(text).replace(/\s+/g, ' ')
+  return isFollowed
+    ? describeWithDefinitions(codes, text)
+    : withoutMessages(blankCommentLines(text), path).replace(/\s+/g, ' ')
 }
 
 export function runForeignStep(text: string, path: string, file: ChartFile, span: Span, scope: Scope, run: Run): void {
@@ -126,7 +133,12 @@ export function runForeignStep(text: string, path: string, file: ChartFile, span
   const before = run.calls.length
   runForeignCode(pieces, text, file, scope, run)
   if (run.calls.slice(before).some(({ words }) => !words.every(isKnown)))
-    run.passed.push({ title: 'a step that is not a shell script', text: scope.describeWith(text) })
+    run.passed.push({
+      title: 'a step that is not a shell script',
+      origin: { file, ...span },
+      why: 'not-evaluated',
+      text: scope.describeWith(text),
+    })
 }
 
 /** A variable of a pipeline can be defined in any file of variables, as in Ansible's group_vars. */
@@ -146,7 +158,11 @@ function noteOtherDefinitions(file: ChartFile, run: Run): void {
     )
     if (lines.length === 0) continue
     run.inputs.add(source)
-    run.passed.push({ title: `a variable in ${fileNameOfPath(source.path)}`, text: lines.join('\n') })
+    run.passed.push({
+      title: `a variable in ${fileNameOfPath(source.path)}`,
+      origin: locateText(source, lines[0] ?? ''),
+      text: lines.join('\n'),
+    })
   }
 }
 

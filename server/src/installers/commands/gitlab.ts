@@ -5,6 +5,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
+import { locateText } from '../unevaluated-text.ts'
 import { listIncludedPaths, listPipelineFiles, type PipelineFile } from './gitlab-includes.ts'
 import { interpolateInputs } from './gitlab-inputs.ts'
 import { childAt, describeNode, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
@@ -149,7 +150,8 @@ function listTriggers(roots: readonly Layer[], run: Run): Caller[] {
       const entries = [root, job].flatMap(owner => listJobEntries(childAt(owner, 'variables')))
       run.inputs.add(file)
       run.passed.push({
-        title: `what ${fileNameOfPath(file.path)} passes`,
+        title: `the call from ${fileNameOfPath(file.path)}`,
+        origin: locateText(file, 'trigger:'),
         text: entries.map(([key, node]) => key + describeNode(node)).join(),
       })
       return {

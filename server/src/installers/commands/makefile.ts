@@ -99,7 +99,12 @@ const listPatternVariables = (name: string, { targets }: Makefile) =>
 export function listMakeJobs(file: ChartFile, paths: Paths): Job[] {
   const makefile = parseMakefile(file)
   // The targets after the cut are not known, so one job stands for all of them.
-  const unread = { title: 'conditionals that are nested too deeply', text: file.text() }
+  const unread = {
+    title: file.path,
+    why: 'over-limit' as const,
+    message: 'its conditionals are nested too deeply',
+    text: file.text(),
+  }
   if (makefile.isCutOff) return [{ name: file.path, evaluate: run => run.unread.push(unread) }]
   const readVariables = (symbols: Symbols, callers: readonly Caller[]): Variables => {
     const variables = { scope: new Scope(symbols), included: new Set([file]) }
@@ -126,7 +131,13 @@ export function listMakeJobs(file: ChartFile, paths: Paths): Job[] {
       if (!inherits && run.calls.length === 0) return
       const before = inherits ? run : { ...run, calls: [], writes: [] }
       const prerequisites = listPrerequisites(name, makefile)
-      if (!prerequisites) run.unread.push({ title: 'a Make target with too many prerequisites', text: file.text() })
+      if (!prerequisites)
+        run.unread.push({
+          title: file.path,
+          why: 'over-limit',
+          message: 'a target has too many prerequisites',
+          text: file.text(),
+        })
       for (const needed of prerequisites ?? []) {
         const prerequisite = makefile.targets.get(needed)
         scope.isolate(() => {

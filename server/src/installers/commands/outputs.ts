@@ -4,7 +4,7 @@ import { fileNameOfPath } from '../../base/file-names.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { listKeysOfValues } from '../other-tools/keys.ts'
 import type { Unknown } from '../plan.ts'
-import { blankCommentLines } from '../unevaluated-text.ts'
+import { blankCommentLines, locateText } from '../unevaluated-text.ts'
 import { childAt, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import type { HelmCall, Run } from './programs.ts'
 import { applies, editsInPlace } from './programs.ts'
@@ -42,6 +42,8 @@ export function findEarlierWrite(file: ChartFile, call: HelmCall, start: string,
   return [
     {
       title: `a command that writes ${fileNameOfPath(file.path)}`,
+      origin: locateText(call.origin.file, fileNameOfPath(file.path)),
+      why: 'not-evaluated',
       text: edits.join('\n'),
       keys: isLimited ? keys.flat() : undefined,
     },

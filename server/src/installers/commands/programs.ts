@@ -99,7 +99,8 @@ export const RUNNER = /run(?!time|ning)|exec|call|spawn|system|retry|cmd|command
 
 export function mayRunArguments(program: string): boolean {
   const words = program.split(/[_:.-]+|(?<=[a-z])(?=[A-Z])/)
-  if (words.length > 1 && RUNNER.test(program)) return true
+  // "Run" and "Call" also start the sentences of a usage text.
+  if ((words.length > 1 && RUNNER.test(program)) || /^retry$/i.test(program)) return true
   return !NO_WRAPPER.test(program) && !words.some(word => MESSAGE_WORD.test(word))
 }
 

@@ -5,6 +5,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { InstallerFiles, InstallerReader, InstallPlan } from '../plan.ts'
+import { locateText } from '../unevaluated-text.ts'
 import { readJobs } from './alternatives.ts'
 import { describeCall, isMakefile, mayHaveCommands, mentionsScript } from './callers.ts'
 import { listForeignJobs } from './foreign-code.ts'
@@ -101,14 +102,19 @@ function addCalls(plans: InstallPlan[], script: ChartFile, programs: readonly Pr
     )
     .map(({ file, parts }) => ({
       parts,
-      title: `what ${fileNameOfPath(file.path)} passes`,
+      title: `the call from ${fileNameOfPath(file.path)}`,
+      origin: locateText(
+        parts.find(part => mentionsScript(part.text(), script)) ?? file,
+        fileNameOfPath(script.path),
+        'make ',
+      ),
       text: describeCall(parts, script),
     }))
     .filter(({ text }) => text !== '')
   const paths = callers.flatMap(({ parts }) => parts.filter(part => part !== script).map(({ path }) => path))
   return plans.map(each => ({
     ...each,
-    calls: [...(each.calls ?? []), ...callers.map(({ title, text }) => ({ title, text }))],
+    calls: [...(each.calls ?? []), ...callers.map(({ title, origin, text }) => ({ title, origin, text }))],
     inputs: [...each.inputs, ...paths],
   }))
 }

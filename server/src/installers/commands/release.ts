@@ -6,6 +6,7 @@ import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listKeysOfValues } from '../other-tools/keys.ts'
 import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
+import { locateInCommand } from '../unevaluated-text.ts'
 import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
 import { parseJobFile } from './job-yaml.ts'
@@ -80,7 +81,7 @@ function splitByBranches(texts: readonly string[], symbols: Symbols): Split | un
 
 function describeSource(text: string): string {
   if (text === '-') return 'standard input'
-  return text.includes('://') ? 'a URL' : `the file ${fileNameOfPath(text).replace(/[\ue012-\ue014]/g, '.')}`
+  return text.includes('://') ? 'a URL' : fileNameOfPath(text).replace(/[\ue012-\ue014]/g, '.')
 }
 
 function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCall, run: Run): Unknown {
@@ -94,6 +95,8 @@ function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCal
   const texts = files.map(file => file.unreadReason ?? file.text())
   return {
     title: flags.some(({ name }) => name === 'show-only') ? 'a filter of helm template' : 'a post-renderer',
+    origin: locateInCommand(call.origin, '--post-renderer'),
+    why: 'not-evaluated',
     text: [...words.map(word => symbols.describe(word)), ...texts].join('\n'),
     affectsAllObjects: true,
   }
@@ -104,8 +107,9 @@ function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: s
   const path = paths.resolve(toValuesPath(text, call.folder, symbols), start)
   const split = path !== undefined && addedBy === undefined ? splitByFiles(path, run) : undefined
   const file = path === undefined ? undefined : paths.files.fileAt(path)
-  const unknown = toUnknown(text, describeSource(text), symbols)
-  if (!file) return { sources: [unknown], split }
+  const unknown = toUnknown(text, describeSource(text), call, symbols)
+  const isMissing = text !== '-' && symbols.list(text).length === 0
+  if (!file) return { sources: [isMissing ? { ...unknown, why: 'missing' as const } : unknown], split }
   const isPlain = !file.unreadReason && !isEncrypted(file)
   if (isPlain && addedBy === undefined) {
     const writes = findEarlierWrite(file, call, start, run)
@@ -114,13 +118,17 @@ function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: s
   }
   run.inputs.add(file)
   const keys = isPlain ? listKeysOfValues(parseJobFile(file).root) : undefined
-  return { sources: [{ ...unknown, text: file.text(), keys: keys?.some(hasPlaceholder) ? undefined : keys }], split }
+  const cause = isPlain ? {} : { why: 'skipped' as const, message: file.unreadReason ?? 'it is encrypted' }
+  return {
+    sources: [{ ...unknown, ...cause, text: file.text(), keys: keys?.some(hasPlaceholder) ? undefined : keys }],
+    split,
+  }
 }
 
-const toUnknown = (text: string, title: string, symbols: Symbols): Unknown => ({
-  title: symbols.list(text)[0]?.title ?? title,
-  text: symbols.describe(text),
-})
+function toUnknown(text: string, fallback: string, { origin }: HelmCall, symbols: Symbols): Unknown {
+  const title = symbols.list(text)[0]?.title ?? fallback
+  return { title, origin: locateInCommand(origin, title.replace(/^\$/, '')), text: symbols.describe(text) }
+}
 
 function readValues(flags: readonly Flag[], chart: ChartReference, call: HelmCall, start: string, run: Run) {
   const { symbols, paths } = run
@@ -140,7 +148,7 @@ function readValues(flags: readonly Flag[], chart: ChartReference, call: HelmCal
   )
   if (defaults) sources.push(...findEarlierWrite(defaults, call, start, run))
   for (const { name, value } of flags) {
-    if (name === '') sources.push(toUnknown(value, 'an unknown argument', symbols))
+    if (name === '') sources.push(toUnknown(value, 'an argument of helm', call, symbols))
     if (name === 'post-renderer' || name === 'show-only') sources.push(readPostRenderer(value, flags, call, run))
   }
   const decides = (source: ValuesLayer | Unknown) =>

@@ -5,6 +5,7 @@ import type { Origin, ValuesLayer } from '../../helm/model/types.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Unknown } from '../plan.ts'
+import { locateInCommand } from '../unevaluated-text.ts'
 import type { Flag } from './flags.ts'
 import { isKnown, type Symbols, toPlaceholders } from './symbols.ts'
 
@@ -59,6 +60,7 @@ export function readSetFlag(flag: Flag, origin: Origin, symbols: Symbols, hasFil
   const source = addedBy ?? (isKnown(value) ? '' : value)
   return {
     title: symbols.list(source)[0]?.title ?? `a --${name} flag`,
+    origin: locateInCommand(origin, /^[\w.-]+=/.exec(value)?.[0] ?? ''),
     text: `--${name} ${symbols.describe(value)}`,
     keys: listKeys(flag),
   }

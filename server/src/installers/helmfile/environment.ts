@@ -1,16 +1,16 @@
 /** Evaluates a helmfile and its child helmfiles for one environment. */
 
-import { memoizeByObject } from '../../base/memoize.ts'
 import { attemptWithBudget, type Budget, createRenderBudget, RenderError } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
-import type { ChartFile, Origin } from '../../helm/model/types.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
 import { createDict, type Item, isDict } from '../../helm/model/value.ts'
-import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
 import { folderOf } from '../lookup.ts'
 import { type Decide, exploreOutcomes } from '../outcomes.ts'
 import type { Unknown } from '../plan.ts'
+import { describeBrokenFile } from '../unknowns.ts'
+import { toUnreadRelease } from '../unread-releases.ts'
 import { findNamedCharts } from './charts.ts'
 import { isAbort } from './functions.ts'
 import { type EvaluatedRelease, readReleases } from './releases.ts'
@@ -22,9 +22,10 @@ import {
   type State,
   type StateValues,
   skipsMissingFiles,
+  toCycleError,
 } from './state.ts'
 import { findValuesFiles } from './values-files.ts'
-import { dictAt, itemsAt, locateItem, textAt } from './yaml-values.ts'
+import { dictAt, itemsAt, locateItem, textOf } from './yaml-values.ts'
 
 export const DEFAULT_ENVIRONMENT = 'default'
 
@@ -41,35 +42,33 @@ const join = (evaluations: readonly Evaluation[]): Evaluation => ({
   isAborted: evaluations.some(({ isAborted }) => isAborted),
 })
 
-const lineStartsOfFile = memoizeByObject((file: ChartFile) => lineStartsOf(file.text()))
-
-const describePlace = ({ file, start }: Origin): string => `${file.path}:${lineAt(lineStartsOfFile(file), start) + 1}`
-
 /** Each chart that the texts name gets a release with unknown values, so that its defaults are not taken as the truth. */
-function toUnread(loader: Loader, origin: Origin, title: string, texts: readonly string[]): Evaluation {
-  const unknown = { title, text: texts.join('\n') }
-  const folders = new Set(texts.flatMap(text => findNamedCharts(loader, text)))
-  const releases = [...folders].map(
-    (folder): EvaluatedRelease => ({
-      release: {
-        origin,
-        chart: { type: 'local', folder },
-        name: undefined,
-        namespace: undefined,
-        values: [],
-        unknown: [unknown],
-      },
-      sources: [],
-    }),
-  )
-  return { releases, unread: [unknown] }
+function toUnread(loader: Loader, file: ChartFile, unread: Unknown[]): Evaluation {
+  const folders = new Set(unread.flatMap(({ text }) => findNamedCharts(loader, text)))
+  const releases = [...folders].map(folder => ({
+    release: toUnreadRelease(folder, file, unread),
+    sources: [],
+    isGuess: true,
+  }))
+  return { releases, unread }
 }
 
+/** Each file has its own item, so that a diff names the one that changed. The file with the error comes first. */
 function toFailure(loader: Loader, file: ChartFile, error: RenderError, inputs: Iterable<ChartFile>): Evaluation {
-  const origin = error.origin ?? { file, start: 0, end: 0 }
-  const title = `${error.origin ? describePlace(origin) : file.path}, which cannot be evaluated`
-  const texts = [...new Set([file, ...inputs])].map(input => input.text())
-  return { ...toUnread({ ...loader, folder: folderOf(file.path) }, origin, title, texts), isAborted: isAbort(error) }
+  const broken = error.origin?.file ?? file
+  const others = [...new Set([file, ...inputs])].filter(input => input !== broken)
+  const unread = [
+    describeBrokenFile(broken, error),
+    ...others.map(
+      (input): Unknown => ({
+        title: input.path,
+        origin: { file: input, start: 0, end: 0 },
+        why: 'not-evaluated',
+        text: input.text(),
+      }),
+    ),
+  ]
+  return { ...toUnread({ ...loader, folder: folderOf(file.path) }, file, unread), isAborted: isAbort(error) }
 }
 
 /** These fields of a child decide which of its releases are installed, or what they inherit. */
@@ -77,18 +76,21 @@ const UNREAD_CHILD_FIELDS = ['selectors', 'inherits']
 
 function evaluateChild(loader: Loader, parent: ChartFile, { spec, values }: State, item: Item): Evaluation {
   const child = isDict(item.value) ? item.value : createDict({ path: item.value })
-  const path = textAt(child, 'path')
-  const files = findValuesFiles(loader, path, skipsMissingFiles(spec) || path.includes('*'))
-  if (!Array.isArray(files)) {
-    const origin = locateItem(item) ?? { file: parent, start: 0, end: 0 }
-    return toUnread(loader, origin, `the helmfile that ${describePlace(origin)} includes`, [toJson(item.value)])
-  }
+  const path = child.get('path') ?? { value: '' }
+  const files = findValuesFiles(loader, path, skipsMissingFiles(spec) || textOf(path).includes('*'))
+  if (!Array.isArray(files))
+    return toUnread(loader, parent, [{ ...files, origin: locateItem(item), text: toJson(item.value) }])
+  if (files.some(file => file !== parent && loader.parents.includes(file))) throw toCycleError(item)
   const given = readStateValues(loader, itemsAt(child, 'values'), values, skipsMissingFiles(spec))
-  const ofFields = UNREAD_CHILD_FIELDS.filter(key => itemsAt(child, key).length > 0).map(key => ({
-    title: `the ${key} of a child helmfile`,
-    text: key === 'inherits' ? parent.text() : toJson(child),
-    affectsAllObjects: true,
-  }))
+  const ofFields = UNREAD_CHILD_FIELDS.filter(key => itemsAt(child, key).length > 0).map(
+    (key): Unknown => ({
+      title: `the field ${key} of a child helmfile`,
+      origin: locateItem(child.get(key)),
+      why: 'not-evaluated',
+      text: key === 'inherits' ? parent.text() : toJson(child),
+      affectsAllObjects: true,
+    }),
+  )
   const unknown = [...values.unknown, ...given.unknown, ...ofFields]
   const inherited = { ...NO_VALUES, overrides: given.values, unknown }
   return join(files.map(file => (file === parent ? join([]) : evaluateHelmfile(loader, file, inherited))))
@@ -124,7 +126,7 @@ export const evaluateHelmfiles = (loader: Loader, files: readonly ChartFile[], p
 export function toLimitFailure(loader: Loader, file: ChartFile, error: RenderError, budget: Budget): Evaluation {
   const failure = attemptWithBudget(budget, () => toFailure(loader, file, error, loader.inputs))
   if (!(failure instanceof RenderError)) return failure
-  return { releases: [], unread: [{ title: `${file.path}, which cannot be evaluated`, text: file.text() }] }
+  return { releases: [], unread: [describeBrokenFile(file, error)] }
 }
 
 /**

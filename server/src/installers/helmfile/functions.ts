@@ -16,7 +16,8 @@ import { toYaml } from '../../helm/model/to-yaml.ts'
 import { createTraced, isTraced, NOWHERE } from '../../helm/model/trace.ts'
 import { isDict, isTruthy, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { isWhollyUnknown, markDefault, UNKNOWN_VARIABLE } from './unknown-values.ts'
+import { attempt } from '../attempt.ts'
+import { dropSources, isWhollyUnknown, markDefault, markSource, UNKNOWN_VARIABLE } from './unknown-values.ts'
 import { readDocuments } from './yaml-values.ts'
 
 const toSet = (names: string): ReadonlySet<string> => new Set(names.split(' '))
@@ -37,6 +38,25 @@ function guardUnknownArguments(name: string, original: TemplateFunction): Templa
     args.some(arg => isUnknown(toPlainValue(arg))) ? PLACEHOLDER : invokeFunction(name, original, args),
   )
 }
+
+/** These return an unknown argument, although the result also depends on the others. */
+const PICKS_ARGUMENT = toSet('default coalesce or')
+
+/** Gives each new unknown result its source. An error that an unknown argument causes is not the template's fault. */
+export const withSources = (name: string, original: TemplateFunction): TemplateFunction =>
+  defineFunction('r*', args => {
+    const result = attempt(() => invokeFunction(name, original, args))
+    if (result instanceof RenderError) {
+      const isOurs = !result.origin && !isAbort(result) && args.map(toPlainValue).some(isWhollyUnknown)
+      throw isOurs ? new RenderError(`an argument of ${name} is unknown`, 'unsupported') : result
+    }
+    const value = toPlainValue(result)
+    if (typeof value !== 'string' || !hasPlaceholder(value)) return result
+    const isNew = value === PLACEHOLDER || value === UNKNOWN_VARIABLE
+    return isNew || (PICKS_ARGUMENT.has(name) && !/[^\ue000-\ue17f]/.test(value))
+      ? markSource(name, args.map(toPlainValue), value)
+      : result
+  })
 
 /** Follows keys into maps. The result is undefined if a key is missing. */
 export function followKeys(root: Value, keys: readonly string[]): Value | undefined {
@@ -60,7 +80,7 @@ function get(path: string, args: readonly Value[]): Value {
 }
 
 function applyDefault(fallback: Value, [value = null]: readonly Value[]): Value {
-  if (value === UNKNOWN_VARIABLE) return markDefault(toSprigString(fallback))
+  if (typeof value === 'string' && dropSources(value) === UNKNOWN_VARIABLE) return markDefault(toSprigString(fallback))
   return isTruthy(value) ? value : fallback
 }
 
@@ -95,6 +115,8 @@ export const PURE_FUNCTIONS: Functions = {
   env: defineFunction('a', () => UNKNOWN_VARIABLE),
   // References are already placeholders after parsing.
   expandSecretRefs: defineFunction('a', value => value),
+  // The engine evaluates `or`. This gets its result last, after a description of its arguments.
+  or: defineFunction('r*', args => args.at(-1)),
   default: defineFunction('aa*', applyDefault),
   ternary: defineFunction('aaa', (a, b, condition) => {
     if (isUnknownValue(condition)) return PLACEHOLDER

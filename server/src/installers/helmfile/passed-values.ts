@@ -7,6 +7,7 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
 import { formatKeys, listDifferences } from '../outcomes.ts'
 import type { Unknown } from '../plan.ts'
+import { locateText } from '../unevaluated-text.ts'
 import type { Scope } from './render.ts'
 import { describePath } from './values-files.ts'
 import { readChartValuesFile } from './yaml-values.ts'
@@ -63,6 +64,12 @@ export const listPassedValues = (scope: Scope, { file, flags, text }: PassedFlag
     .map(([name, value]) => {
       const isSet = name.includes('set')
       const read = isSet ? { keys: listSetKeys(value), text: '' } : readFileKeys(scope, file.path, value)
-      const title = `--${name}${isSet ? '' : ` ${describePath(value)}`} of ${file.path}`
-      return { title, text: text + read.text, keys: read.keys, affectsAllObjects: name === 'post-renderer' }
+      const title = `the flag --${name}${isSet ? '' : ` ${describePath(value)}`}`
+      return {
+        title,
+        origin: locateText(file, isSet ? value.replace(/=.*/s, '=') : value, `--${name}`),
+        text: text + read.text,
+        keys: read.keys,
+        affectsAllObjects: name === 'post-renderer',
+      }
     })

@@ -1,13 +1,16 @@
 /** Reads helmfiles: one plan for each environment. Nothing is executed, and no environment variable is read. */
 
 import { groupBy } from '../../base/group-by.ts'
+import { formatCount } from '../../base/wording.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { canBecomeText, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { splitByContext } from '../contexts.ts'
-import { type Answers, areAnswersCurrent, folderOf, Lookup, nameOf } from '../lookup.ts'
-import { distinctUnknowns, exploreOutcomes } from '../outcomes.ts'
-import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan } from '../plan.ts'
+import { type Answers, areAnswersCurrent, folderOf, Lookup } from '../lookup.ts'
+import { exploreOutcomes } from '../outcomes.ts'
+import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan, Unknown } from '../plan.ts'
+import { locateText } from '../unevaluated-text.ts'
+import { distinctUnknowns } from '../unknowns.ts'
 import { listHelmfileCalls } from './command-lines.ts'
 import {
   DEFAULT_ENVIRONMENT,
@@ -16,7 +19,7 @@ import {
   listEnvironments,
   toLimitFailure,
 } from './environment.ts'
-import { mergeOutcomes } from './merge-outcomes.ts'
+import { mergeGuesses, mergeOutcomes } from './merge-outcomes.ts'
 import { listFlagValues, listPassedValues, type PassedFlags } from './passed-values.ts'
 import type { EvaluatedRelease } from './releases.ts'
 import { type Loader, NO_VALUES } from './state.ts'
@@ -98,18 +101,21 @@ function evaluateWithCalls(root: Root, loader: Loader, calls: readonly PassedFla
 function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]): InstallPlan[] {
   const [file] = root
   const [budget, reserve] = [createRenderBudget(), createRenderBudget()]
+  budget.message = `the helmfile takes more than ${formatCount(budget.steps)} steps to evaluate`
   const evaluations = listEnvironments(createLoader(lookup, DEFAULT_ENVIRONMENT), root).map(name => {
     const loader = createLoader(lookup, name)
     const calls = allCalls.filter(call => isForEnvironment(call, name))
     for (const input of [...root, ...calls.map(call => call.file)]) loader.inputs.add(input)
     const result = attemptWithBudget(budget, () => evaluateWithCalls(root, loader, calls))
     const evaluation = result instanceof RenderError ? toLimitFailure(loader, file, result, reserve) : result
-    return { ...evaluation, loader, calls }
+    return { ...evaluation, releases: mergeGuesses(evaluation.releases), loader, calls }
   })
   // Its conditions can need an environment or a value that was not found.
   const mayHaveReleases = file.text().includes('{{') && file.text().includes('chart:')
   const isEmpty = mayHaveReleases && evaluations.every(({ releases }) => releases.length === 0)
-  const ofEmpty = isEmpty ? [{ title: `${file.path}, whose templates give no release`, text: file.text() }] : []
+  const ofEmpty: Unknown[] = isEmpty
+    ? [{ title: file.path, why: 'not-evaluated', message: 'its templates give no release', text: file.text() }]
+    : []
   const uses = evaluations.flatMap(({ releases }) => [
     ...new Set(releases.flatMap(listEditableFiles).map(({ key }) => key)),
   ])
@@ -124,7 +130,8 @@ function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]):
     releases: releases.map(release => finishRelease(release, usesByKey)),
     unread: unread.length > 0 ? distinctUnknowns(unread) : ofEmpty,
     calls: calls.map(call => ({
-      title: `the call in ${nameOf(call.file.path)}`,
+      title: 'a helmfile command',
+      origin: locateText(call.file, 'helmfile '),
       text: listFlagValues(call, 'environment').join(),
     })),
   }))

@@ -4,12 +4,11 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { failAtLimit, failRendering, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import { NOWHERE } from '../../helm/model/trace.ts'
 import { createDict, createStruct, type Dict, isDict } from '../../helm/model/value.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
 import { compileTemplate } from './compile.ts'
 import { renderTemplate, type Scope } from './render.ts'
 import { mergeAppending } from './state.ts'
-import { applyDefaults } from './unknown-values.ts'
+import { applyDefaults, markSource } from './unknown-values.ts'
 import { asDict, dictAt, itemsAt, mapTexts, textAt, textOf } from './yaml-values.ts'
 
 export function inheritTemplates(release: Dict, spec: Dict, parents: readonly string[] = []): Dict {
@@ -67,7 +66,7 @@ export function renderReleaseFields(scope: Scope, written: Dict, data: Dict, spe
       spendSteps(text.length / 4)
       const dot = addReleaseData(data, release, spec)
       const rendered = attempt(() => renderTemplate(scope, compileTemplate(text, NOWHERE, text), dot))
-      return rendered instanceof RenderError ? PLACEHOLDER : rendered.text
+      return rendered instanceof RenderError ? markSource('template', [text]) : rendered.text
     }
     for (const [key, item] of release) {
       if (TEMPLATED_FIELDS.includes(key)) release.set(key, mapTexts(item, render))

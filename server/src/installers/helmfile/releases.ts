@@ -1,24 +1,28 @@
 /** Converts the items of "releases" to the model of plans. */
 
-import { failRendering, spendSteps } from '../../helm/model/failure.ts'
+import { failAsUnsupported, failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { type Dict, helmValueAt, type Item, isDict, isTruthy, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { nameCondition } from '../outcomes.ts'
 import type { InstalledRelease, Unknown } from '../plan.ts'
-import type { ValuesSource } from '../values-sources.ts'
+import { groupBySource } from '../unknowns.ts'
+import { listPlaceholders, type ValuesSource } from '../values-sources.ts'
 import { readRepositories, resolveChart } from './charts.ts'
 import { listPassedValues, readHelmfileFlags } from './passed-values.ts'
 import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'
 import { readHelmfileValues } from './release-values.ts'
 import type { Scope } from './render.ts'
 import { createData, type State, skipsMissingFiles, withValues } from './state.ts'
-import { applyDefaults } from './unknown-values.ts'
-import { dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
+import { applyDefaults, isWhollyUnknown, listVariables } from './unknown-values.ts'
+import { asDict, dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
 
 export interface EvaluatedRelease {
   release: InstalledRelease
   sources: readonly ValuesSource[]
+  /** True if a helmfile that cannot be evaluated only names its chart. */
+  isGuess?: boolean
 }
 
 /** The fields that can change or add any object. */
@@ -36,7 +40,7 @@ const PATCH_FIELDS = [
 const toUnloadedFile = (path: string): ChartFile => ({ path, text: () => '' })
 
 function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults: Dict): Unknown[] {
-  return PATCH_FIELDS.flatMap(field => {
+  return PATCH_FIELDS.flatMap((field): Unknown | [] => {
     const owner = field === 'postRenderer' && !release.has(field) ? defaults : release
     const value = owner.get(field)?.value ?? null
     if (!isTruthy(value)) return []
@@ -52,7 +56,13 @@ function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults:
       ? Array.from(text.matchAll(/\bkind"?: *["']?(\w+)/g), ([, kind = '']) => kind)
       : []
     const affectsAllObjects = kinds.length === 0 || kinds.some(kind => /Role|Polic|CSIDriver/.test(kind))
-    return { title: `the release's ${field}`, text, affectsAllObjects }
+    return {
+      title: `the field ${field}`,
+      origin: locateItem(owner.get(field)),
+      why: 'not-evaluated',
+      text,
+      affectsAllObjects,
+    }
   })
 }
 
@@ -70,6 +80,14 @@ function isInstalled(release: Dict, data: Dict): boolean | undefined {
   const enabled = readCondition((textAt(release, 'conditionTemplate') || textAt(release, 'condition')).trim(), data)
   if (enabled === false || /^(?:false|no|off|n)$/i.test(installed)) return false
   return (enabled === true && /^(?:true|yes|on|y)$/i.test(installed)) || undefined
+}
+
+function describeSwitch(release: Dict, data: Dict): Unknown {
+  const items = ['installed', 'installedTemplate', 'condition', 'conditionTemplate'].map(key => release.get(key))
+  const keys = (textAt(release, 'conditionTemplate') || textAt(release, 'condition')).trim()
+  const text = [...items.map(textOf), toJson(readCondition(keys, data) ?? null)].join()
+  const origin = locateItem(items.find(Boolean))
+  return { title: nameCondition(listVariables(text)), origin, text, affectsAllObjects: true }
 }
 
 function readKnown(written: string): string | undefined {
@@ -91,7 +109,9 @@ interface ReleaseList extends State {
 
 function readRelease({ scope, file, data, spec, values, repositories }: ReleaseList, item: Item): EvaluatedRelease[] {
   spendSteps(50)
-  if (!isDict(item.value) || [...item.value.keys()].some(hasPlaceholder)) failRendering('a release is unknown')
+  if (isWhollyUnknown(item.value) || [...asDict(item.value).keys()].some(hasPlaceholder))
+    failAsUnsupported('a computed release')
+  if (!isDict(item.value)) failRendering('a release is not a map')
   const fields = renderReleaseFields(scope, inheritTemplates(item.value, spec), data, spec)
   const defaults = dictAt(spec, 'helmDefaults')
   const chart = resolveChart(scope, fields, repositories)
@@ -101,9 +121,6 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
   const args = ['args', 'syncArgs'].flatMap(key => itemsAt(defaults, key).map(textOf)).join(' ')
   const ofArgs = listPassedValues(scope, { file, flags: readHelmfileFlags(args, true), text: args }, false)
   const installed = isInstalled(fields, data)
-  const switchText = ['installed', 'installedTemplate', 'condition', 'conditionTemplate']
-    .map(key => textAt(fields, key))
-    .join()
   const release: InstalledRelease = {
     origin: locateItem(item.value.get('name')) ?? locateItem(item) ?? { file, start: 0, end: 0 },
     chart,
@@ -117,13 +134,13 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
       ...patches,
       ...ofArgs.map(source => ({
         ...source,
-        title: 'the args of helmDefaults',
+        title: 'the field args of helmDefaults',
+        origin: locateItem(defaults.get('args') ?? defaults.get('syncArgs')),
         text: ofArgs.map(({ text }) => text).join(),
       })),
-      ...(installed === undefined
-        ? [{ title: 'the unknown condition that installs the release', text: switchText, affectsAllObjects: true }]
-        : []),
+      ...(installed === undefined ? [describeSwitch(fields, data)] : []),
     ],
+    placeholderSources: groupBySource(listPlaceholders(sources)),
     // An unknown state value can enable it.
     isDisabled: installed === false && values.unknown.length === 0,
     skipCrds: (textAt(fields, 'skipCRDs') || textAt(defaults, 'skipCRDs')) === 'true',

@@ -1,21 +1,22 @@
 /** Runs the templates of a helmfile, with the functions that need its files or its state. */
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize } from '../../base/memoize.ts'
 import { defineFunction, type Functions, type Result, toPlainValue } from '../../helm/functions/signature.ts'
 import { copyDictLazily } from '../../helm/model/copy.ts'
 import { failAtLimit, failRendering, spendSteps } from '../../helm/model/failure.ts'
 import { toSprigString } from '../../helm/model/format.ts'
 import { createTraced, isTraced, NOWHERE, sourceOfChartFile, type Traced } from '../../helm/model/trace.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import { createDict, createStringList, type Dict, isDict, type Value } from '../../helm/model/value.ts'
+import { createDict, createList, createStringList, type Dict, isDict, type Value } from '../../helm/model/value.ts'
 import { executeTemplate, type Template } from '../../helm/template/execute.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { folderOf, type Lookup, nameOf } from '../lookup.ts'
 import type { Decide } from '../outcomes.ts'
 import { type CompiledTemplate, compileTemplate, FUNCTION_PREFIX } from './compile.ts'
-import { followKeys, PURE_FUNCTIONS } from './functions.ts'
-import { isWhollyUnknown } from './unknown-values.ts'
-import { parseOnce } from './yaml-values.ts'
+import { followKeys, PURE_FUNCTIONS, withSources } from './functions.ts'
+import { isWhollyUnknown, listVariables, markSource } from './unknown-values.ts'
+import { locateItem, parseOnce, textOf } from './yaml-values.ts'
 
 /** The context in which a template runs. */
 export interface Scope {
@@ -51,11 +52,18 @@ function findDefinition(run: Run, name: string): Template | undefined {
   return helpers.map(file => compileFile(file).definitions.get(name)).findLast(Boolean)
 }
 
+/** Follows keys as far as they lead. */
+const peek = (receiver: Value, keys: readonly string[]): Value =>
+  keys.reduce((value, key) => (isDict(value) ? (value.get(key)?.value ?? null) : value), receiver)
+
 function readField({ hasUnknownValues }: Run, receiver: Value, keys: readonly string[]): Value {
   const value = followKeys(receiver, keys)
+  if (value === PLACEHOLDER) return markSource('.', [peek(receiver, keys), ...keys])
   if (value !== undefined) return value
   const isTopLevelTypo = isDict(receiver) && receiver.isStruct && !receiver.has(keys[0] ?? '')
-  return hasUnknownValues && !isTopLevelTypo ? PLACEHOLDER : failRendering('a key is missing')
+  return hasUnknownValues && !isTopLevelTypo
+    ? markSource('.', keys)
+    : failRendering(`the key .${keys.join('.')} is missing`)
 }
 
 function readFile(run: Run, path: string): Result {
@@ -78,16 +86,19 @@ function createFunctions(run: Run): Functions {
   // A path outside of the repository can exist on the machine that runs helmfile.
   const exists = (test: (path: string) => boolean) =>
     withPath((path, written) => test(path) || (/^[/~]/.test(written) && PLACEHOLDER))
-  const branch = (whenTrue: Value, whenFalse: Value) =>
-    defineFunction('sr', (site, result) => {
-      if (!isWhollyUnknown(toPlainValue(result))) return result
-      return decide(site) ? whenTrue : whenFalse
+  const branch = (whenTrue: (unknown: string) => Value, whenFalse: Value) =>
+    defineFunction('lr', ([site], result) => {
+      const value = toPlainValue(result)
+      if (typeof value !== 'string' || !isWhollyUnknown(value)) return result
+      const condition = { names: listVariables(value), fingerprint: value, origin: locateItem(site) }
+      return decide(textOf(site), condition) ? whenTrue(markSource('if', [value])) : whenFalse
     })
   return {
     '.': defineFunction('as*', (receiver, keys) => readField(run, receiver, keys)),
-    if: branch(PLACEHOLDER, ''),
-    and: branch(PLACEHOLDER, false),
-    range: branch(createDict({ [PLACEHOLDER]: PLACEHOLDER }), null),
+    peek: defineFunction('as*', (receiver, keys) => createList([peek(receiver, keys), ...keys])),
+    if: branch(unknown => unknown, ''),
+    and: branch(unknown => unknown, false),
+    range: branch(unknown => createDict({ [markSource('key', [unknown])]: unknown }), null),
     readFile: withPath((_, written) => readFile(run, written)),
     isFile: exists(path => lookup.fileAt(path) !== undefined),
     isDir: exists(path => lookup.isFolder(path)),
@@ -109,7 +120,10 @@ function execute(caller: Run, template: Template, dot: Result): Traced {
   const find = (name: string) => findDefinition(run, name)
   const tables = [createFunctions(run), PURE_FUNCTIONS]
   // A complete table for each template would cost more than most templates do.
-  const findFunction = (name: string) => tables.find(table => Object.hasOwn(table, name))?.[name]
+  const findFunction = memoize((name: string) => {
+    const definition = tables.find(table => Object.hasOwn(table, name))?.[name]
+    return definition && !/^(?:\.|peek|if|and|range)$/.test(name) ? withSources(name, definition) : definition
+  })
   const functions = { get: (prefixed: string) => findFunction(prefixed.slice(FUNCTION_PREFIX.length)) }
   return executeTemplate(template, dot, { find, functions, depth: 0 })
 }

@@ -1,16 +1,17 @@
 /** Evaluates the parts, bases and state values of one helmfile for one environment (pkg/app/desired_state_file_loader.go). */
 
-import { failAtLimit, failRendering, RenderError, spendSteps } from '../../helm/model/failure.ts'
+import { failAsUnsupported, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { createStruct, type Dict, type Item, isDict, isList, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { SOPS_FIELD } from '../../yaml/sops.ts'
 import { attempt } from '../attempt.ts'
 import type { Unknown } from '../plan.ts'
+import { describeBrokenFile } from '../unknowns.ts'
 import { mergeWithinBudget } from '../values-sources.ts'
 import { type Part, splitParts } from './parts.ts'
 import { readInput, renderFile, renderTemplate, type Scope } from './render.ts'
-import { describePath, findValuesFiles, isTemplateFile } from './values-files.ts'
+import { findValuesFiles, isTemplateFile } from './values-files.ts'
 import { dictAt, itemsAt, locateItem, readMap, readStateValuesFile, textAt, textOf } from './yaml-values.ts'
 
 /** In ascending precedence. */
@@ -76,11 +77,11 @@ function merge(lower: Dict, upper: Dict, appends = false): Dict {
 export const mergeAppending = (lower: Dict, upper: Dict): Dict => merge(lower, upper, true)
 
 function readValuesFile(scope: Scope, file: ChartFile, getData: () => Dict): Dict {
-  if (/\.hcl$/.test(file.path)) failRendering('HCL is not supported')
+  if (/\.hcl$/.test(file.path)) failAsUnsupported('HCL')
   scope.inputs.add(file)
   const rendered = isTemplateFile(file) ? renderFile(scope, file, getData()) : undefined
   const values = rendered ? readMap(rendered.text, rendered) : readStateValuesFile(file)
-  if ([...values.keys()].some(hasPlaceholder)) failRendering('a key is unknown')
+  if ([...values.keys()].some(hasPlaceholder)) failAsUnsupported('a computed key')
   return new Map([...values].filter(([key]) => key !== SOPS_FIELD))
 }
 
@@ -89,12 +90,12 @@ export function readStateValues(scope: Scope, items: readonly Item[], known: Sta
   const unknown: Unknown[] = []
   const layers = items.flatMap(item => {
     if (isDict(item.value)) return [item.value]
-    const files = findValuesFiles(scope, textOf(item), skipsMissing)
+    const files = findValuesFiles(scope, item, skipsMissing)
     if (!Array.isArray(files)) unknown.push(files)
     return (Array.isArray(files) ? files : []).flatMap(file => {
       const values = attempt(() => readValuesFile(withValues(scope, known), file, () => createData(scope, known)))
       if (!(values instanceof RenderError)) return [values]
-      unknown.push({ title: `${describePath(file.path)}, which cannot be evaluated`, text: file.text() })
+      unknown.push(describeBrokenFile(file, values))
       return []
     })
   })
@@ -112,7 +113,13 @@ function addValues(loader: Loader, spec: Dict, known: StateValues): StateValues 
   if (isFallback) items.reverse()
   const declared = readStateValues(loader, items, known, skipsMissingFiles(environment, spec))
   // The first file wins then, but its templates and nulls have further rules.
-  if (isFallback) declared.unknown.push({ title: "the environment's mergeStrategy", text: '' })
+  if (isFallback)
+    declared.unknown.push({
+      title: "the environment's mergeStrategy",
+      text: '',
+      why: 'not-evaluated',
+      origin: locateItem(environment.get('mergeStrategy')),
+    })
   return {
     defaults: mergeWithinBudget(known.defaults, defaults.values),
     ofEnvironment: merge(known.ofEnvironment, declared.values),
@@ -121,13 +128,17 @@ function addValues(loader: Loader, spec: Dict, known: StateValues): StateValues 
   }
 }
 
+export const toCycleError = (item: Item): RenderError =>
+  new RenderError('a helmfile includes itself', 'limit', locateItem(item))
+
 /** The paths in a base are relative to the file that includes it, so the folder stays the same. */
 function addBases(loader: Loader, spec: Dict, values: StateValues): Dict {
   const bases = itemsAt(spec, 'bases').map(item => {
     const file = loader.lookup.fileAt(loader.lookup.join(loader.folder, textOf(item)))
+    if (file && loader.parents.includes(file)) throw toCycleError(item)
     if (file) return loadState(loader, file, values).spec
     if (loader.isLenient) return new Map()
-    throw new RenderError('a base is not in these files', 'failure', locateItem(item))
+    throw new RenderError('a base is not in these files', 'unsupported', locateItem(item))
   })
   return [...bases, spec].reduce(mergeAppending)
 }
@@ -172,7 +183,6 @@ function readPart(loader: Loader, file: ChartFile, part: Part, values: StateValu
 const REPLACED_LISTS = ['releases', 'helmfiles']
 
 export function loadState(parent: Loader, file: ChartFile, inherited: StateValues): State {
-  if (parent.parents.includes(file)) failAtLimit('a helmfile includes itself')
   const loader = { ...parent, parents: [...parent.parents, file] }
   readInput(loader, file)
   let state: State = { spec: new Map(), values: inherited }
@@ -180,7 +190,7 @@ export function loadState(parent: Loader, file: ChartFile, inherited: StateValue
     spendSteps(50 + loader.parents.length + part.text.length / 64)
     if (loader.isLenient && !/^(?:environments|values|bases):/m.test(part.text)) continue
     const spec = addBases(loader, readPart(loader, file, part, state.values), state.values)
-    if ([...spec.keys()].some(hasPlaceholder) && !loader.isLenient) failRendering('a key is unknown')
+    if ([...spec.keys()].some(hasPlaceholder) && !loader.isLenient) failAsUnsupported('a computed key')
     for (const key of REPLACED_LISTS) if (itemsAt(spec, key).length > 0) state.spec.delete(key)
     state = { spec: mergeAppending(state.spec, spec), values: addValues(loader, spec, state.values) }
   }

@@ -1,7 +1,10 @@
-/** Unknown values in a helmfile. They are placeholders, and those of `env` also remember their default. */
+/** Unknown values in a helmfile. They are placeholders that remember their source, and those of `env` also their default. */
 
+import { sha256Hex } from '../../helm/functions/encodings.ts'
+import { spendCharacters } from '../../helm/model/failure.ts'
+import { toJson } from '../../helm/model/format.ts'
 import { applySetArgument } from '../../helm/model/read-values.ts'
-import type { Dict, Value } from '../../helm/model/value.ts'
+import { createList, type Dict, type Value } from '../../helm/model/value.ts'
 import { collapsePlaceholders, hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
 
@@ -13,6 +16,41 @@ export const UNKNOWN_VARIABLE = `${PLACEHOLDER}\ue100`
 
 const shiftCharacters = (text: string, by: number): string =>
   text.replace(/./gs, char => String.fromCharCode(char.charCodeAt(0) + by))
+
+/** The source follows the default. It is a hash and the names of variables, with two private characters for each character. */
+const SOURCE_MARK = /\ue101[\ue110-\ue11f]*/g
+const DIGIT_OFFSET = 0xe110
+
+const encodeSource = (text: string): string =>
+  `\ue101${text.replace(/./gs, char => String.fromCharCode(DIGIT_OFFSET + (char.charCodeAt(0) >> 4), DIGIT_OFFSET + (char.charCodeAt(0) & 15)))}`
+
+const decodeSource = (mark: string): string =>
+  mark
+    .slice(1)
+    .replace(/../g, pair => String.fromCharCode(((pair.charCodeAt(0) & 15) << 4) | (pair.charCodeAt(1) & 15)))
+
+export const dropSources = (text: string): string => text.replace(SOURCE_MARK, '')
+
+/** The environment variables that the unknown parts of a text are computed from, as "$NAME". */
+export const listVariables = (text: string): string[] => [
+  ...new Set(text.match(SOURCE_MARK)?.flatMap(mark => decodeSource(mark).split(' ').slice(1))),
+]
+
+/** Leaves only the sources of a text's unknown parts. */
+export const listSources = (text: string): string[] => text.match(SOURCE_MARK) ?? []
+
+/** Keeps a mark short. Its hash still covers all variables. */
+const MAX_NAMES = 8
+
+/** Marks an unknown value as the result of an operation, so that a diff sees a change to any of its inputs. */
+export function markSource(operation: string, inputs: readonly Value[], unknown = PLACEHOLDER): string {
+  const text = toJson(createList([operation, ...inputs]))
+  spendCharacters(text.length)
+  const [name] = inputs
+  const isVariable = /^(?:env|requiredEnv)$/.test(operation) && typeof name === 'string' && /^\w{1,80}$/.test(name)
+  const names = isVariable ? [`$${name}`] : listVariables(text).slice(0, MAX_NAMES)
+  return dropSources(unknown) + encodeSource([sha256Hex(text).slice(0, 12), ...names].join(' '))
+}
 
 /** The result of `env "X" | default FALLBACK`. */
 export function markDefault(fallback: string): string {
@@ -27,7 +65,9 @@ export const dropDefaults = (text: string): string =>
 /** Assumes that no variable with a default is set. */
 export const applyDefaults = (text: string): string =>
   dropDefaults(
-    text.replace(/\ue000\ue100([\ue120-\ue17e]+)/g, (_, marks: string) => shiftCharacters(marks, -MARK_OFFSET)),
+    text.replace(/\ue000\ue100([\ue120-\ue17e]+)[\ue101-\ue11f]*/g, (_, marks: string) =>
+      shiftCharacters(marks, -MARK_OFFSET),
+    ),
   )
 
 /** Values with a placeholder at each of these keys, such as "image.tag". A key wins over the keys below it. */
@@ -41,7 +81,8 @@ export function toPlaceholderValues(keys: readonly string[]): Dict {
 /** helmfile resolves references such as ref+vault://a/b with the library vals. */
 export const hasSecretReference = (text: string): boolean => /ref\+[a-z\d]{1,30}:\/\//.test(text)
 
-export const maskSecretReference = (text: string): string => (hasSecretReference(text) ? PLACEHOLDER : text)
+export const maskSecretReference = (text: string): string =>
+  hasSecretReference(text) ? markSource('vals', [text]) : text
 
 /** Whether nothing is known about a value, not even its type, or that it is not empty. */
 export const isWhollyUnknown = (value: Value | undefined): boolean =>

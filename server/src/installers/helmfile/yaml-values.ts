@@ -17,6 +17,7 @@ import { deref } from '../../yaml/fields.ts'
 import { cutDocuments } from '../../yaml/parse/cut.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode, Span } from '../../yaml/tree.ts'
 import { applyDefaults, dropDefaults, maskSecretReference } from './unknown-values.ts'
@@ -60,6 +61,14 @@ const listMergedEntries = (item: Item): [string, Item][] =>
     isDict(value) ? [...value] : failRendering('"<<" needs a map'),
   )
 
+/** An unknown value in the line may be what makes it valid. */
+function toYamlError(message: string | undefined, text: string, at: number, origin: Origin | undefined): RenderError {
+  const [line = ''] = text.slice(text.lastIndexOf('\n', at - 1) + 1).split('\n', 1)
+  if (hasPlaceholder(line) && !line.includes('\t'))
+    return new RenderError('the YAML depends on an unknown value', 'unsupported', origin)
+  return new RenderError(message ? `invalid YAML: ${message}` : 'invalid YAML', 'failure', origin)
+}
+
 /** Reads the documents of a text as helmfile does. */
 export function readDocuments(text: string, source: Source): Value[] {
   spendSteps(text.length / 8)
@@ -67,7 +76,7 @@ export function readDocuments(text: string, source: Source): Value[] {
     const { root, problems, unread } = parseDocument(text.slice(start, end))
     const problem = problems[0] ?? unread
     const origin = problem && source.locate({ start: start + problem.start, end: start + problem.end })
-    if (problem) throw new RenderError('invalid YAML', 'failure', origin)
+    if (problem) throw toYamlError(problems[0]?.message, text, start + problem.start, origin)
     return root ? [readNode(root, source, start).value] : []
   })
 }
@@ -86,7 +95,9 @@ export function parseOnce<T>(parse: (text: string, source: Source, path: string)
   )
   return file => {
     const result = file.unreadReason === undefined ? attempt(file) : new RenderError('the file is not read')
-    if (result instanceof RenderError) throw new RenderError(result.message, 'failure', result.origin)
+    if (result instanceof RenderError)
+      // The limit of one file does not end the evaluation of the others.
+      throw new RenderError(result.message, result.kind === 'failure' ? 'failure' : 'unsupported', result.origin)
     return result
   }
 }

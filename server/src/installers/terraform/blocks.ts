@@ -1,6 +1,7 @@
 /** Expands `count`, `for_each` and dynamic blocks. */
 
 import { failRendering, RenderError, spendSteps } from '../../helm/model/failure.ts'
+import type { Origin } from '../../helm/model/types.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { attempt } from '../attempt.ts'
 import { evaluateHcl, type HclScope, withNames } from './hcl/evaluate.ts'
@@ -21,6 +22,7 @@ import {
 export interface FileScope extends HclScope {
   /** The source of a span of this file. */
   textOf(span: Span): string
+  locate(span: Span): Origin
 }
 
 const bindName = (scope: FileScope, name: string, fields: Record<string, HclValue>): FileScope => ({
@@ -33,7 +35,9 @@ export function readAttribute({ attributes }: Body, name: string, scope: FileSco
   const attribute = attributes.get(name)
   if (!attribute) return null
   const value = attempt(() => evaluateHcl(attribute.value, scope))
-  return value instanceof RenderError ? createUnknown('an expression that fails', scope.textOf(attribute)) : value
+  if (!(value instanceof RenderError)) return value
+  const cause = { why: 'not-evaluated', origin: scope.locate(attribute) } as const
+  return { ...createUnknown(`the expression for ${name}`, scope.textOf(attribute)), cause }
 }
 
 export interface Instance {

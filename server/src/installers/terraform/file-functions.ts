@@ -1,6 +1,7 @@
 /** Terraform's functions that read files. A path is relative to the root module. */
 
 import type { HclParser } from '../../api/hcl.ts'
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { matchesGlob } from '../../helm/functions/pattern.ts'
 import { failRendering, RenderError, spendCharacters } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
@@ -58,7 +59,11 @@ function renderFile([path, variables = null]: HclList, access: FileAccess, scope
   if (!file) return undefined
   const template = templates.get(file) ?? attempt(() => parseHclTemplate(file.text(), access.parser))
   if (template instanceof RenderError)
-    return deriveUnknown('a template that cannot be parsed', [file.text(), variables])
+    return {
+      ...deriveUnknown('template', [file.text(), variables]),
+      title: file.path,
+      cause: { why: 'not-evaluated', origin: { file, start: 0, end: 0 }, message: 'the template cannot be parsed' },
+    }
   templates.set(file, template)
   return renderHclTemplate(template, variables, scope)
 }
@@ -108,7 +113,7 @@ export function callFileFunction(
   if (!work) return undefined
   const unknown = () => ({
     ...deriveUnknown(name, [args, readFittingFiles(args[0], access)]),
-    ...(!isUnknown(args[0]) && { title: `a file that ${name} reads` }),
+    ...(typeof args[0] === 'string' && { title: `the file ${fileNameOfPath(args[0])}` }),
   })
   return work(args, access, scope) ?? unknown()
 }

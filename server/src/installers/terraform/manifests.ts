@@ -195,6 +195,6 @@ export function readTerraformManifest(resource: ResourceInstance): InstalledMani
   const value = readContent(resource)
   if (value === undefined) return undefined
   const inputs = [presence, value]
-  const unknown = findUnknown(inputs) && { ...toUnknownSource(inputs), affectsAllObjects: isUnknown(presence) }
+  const unknown = findUnknown(inputs) && { ...toUnknownSource(inputs, origin), affectsAllObjects: isUnknown(presence) }
   return { id: address, origin, content: toContent(value, resource), unknown }
 }

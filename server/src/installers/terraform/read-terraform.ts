@@ -9,17 +9,19 @@ import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
-import type { InstallerFiles, InstallPlan, Unknown } from '../plan.ts'
+import type { InstalledManifest, InstallerFiles, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { listTerraformCommands } from './apply-commands.ts'
 import { listDeclarationsOf } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
 import { findScriptVariables, listScriptPaths, type OutsideVariable } from './outside-variables.ts'
-import type { ModuleCall, Run } from './references.ts'
+import { canReadSettings, isPassiveManifest } from './passive-inputs.ts'
+import { collectReads, type ModuleCall, type Run, recordReads } from './references.ts'
 import { readTerraformRelease } from './releases.ts'
 import { readRemoteModule } from './remote-modules.ts'
-import { findRootResources, isRelease } from './resources.ts'
+import { findRootResources, isRelease, type ResourceInstance } from './resources.ts'
+import { findSyntaxError } from './syntax-errors.ts'
 import { findTerragruntInputs } from './terragrunt.ts'
 import { type Environment, listTerraformEnvironments, readRootArgument } from './variables-files.ts'
 
@@ -37,16 +39,23 @@ interface Root {
 /** What one alias of the providers installs. */
 type Contents = Pick<InstallPlan, 'releases' | 'manifests' | 'declarations' | 'unread'> & { alias: string }
 
-const describeUnread = (title: string, files: readonly ChartFile[]): Unknown => ({
-  title,
-  text: files.map(file => file.text()).join('\n'),
-  affectsAllObjects: true,
-})
+function describeUnread(file: ChartFile, cause: Pick<Unknown, 'why' | 'message'>): Unknown {
+  return { title: file.path, origin: { file, start: 0, end: 0 }, ...cause, text: file.text(), affectsAllObjects: true }
+}
+
+/** The files that only a passive manifest reads go into `passivePaths`, and not into the run. */
+function readManifest(resource: ResourceInstance, passivePaths: Set<string>): InstalledManifest[] {
+  const { result, paths } = collectReads(resource.run, () => readTerraformManifest(resource))
+  if (result && paths.size > 0 && isPassiveManifest(result)) for (const path of paths) passivePaths.add(path)
+  else recordReads(resource.run, paths)
+  return result ? [result] : []
+}
 
 function evaluateRoot(
   { module, modules, outsideVariables }: Root,
   environment: Environment,
   access: Pick<Run, 'lookup' | 'parser' | 'readPaths'>,
+  passivePaths: Set<string>,
 ): Contents[] {
   const run: Run = {
     ...access,
@@ -60,9 +69,10 @@ function evaluateRoot(
   const readArgument = (name: string) => readRootArgument(name, environment, outsideVariables, call)
   const call: ModuleCall = { run, module, address: '', path: '.', readArgument, cache: new Map() }
   const { resources, unreadFiles, missingModules } = findRootResources(call)
-  const unread = [...unreadFiles].map(file =>
-    describeUnread(`${fileNameOfPath(file.path)}, which cannot be evaluated`, [file]),
-  )
+  const unread: Unknown[] = [...unreadFiles].map(file => ({
+    ...describeUnread(file, { why: 'not-evaluated' }),
+    ...findSyntaxError(file, run.parser),
+  }))
   unread.push(...missingModules)
   const byAlias = groupBy(resources, ({ alias }) => alias)
   return [...(byAlias.size > 0 ? byAlias : [['', []] as const])].map(([alias, ofAlias]) => ({
@@ -73,7 +83,7 @@ function evaluateRoot(
     ],
     manifests: ofAlias
       .filter(resource => !isRelease(resource) && resource.type !== 'module' && resource.presence !== false)
-      .flatMap(resource => readTerraformManifest(resource) ?? []),
+      .flatMap(resource => readManifest(resource, passivePaths)),
     declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(listDeclarationsOf),
     unread,
   }))
@@ -104,15 +114,19 @@ function readEnvironment(
   const files = [...root.files, ...environment.files]
   const readPaths = new Set(listScriptPaths(environment.callers))
   const budget = { steps: INPUT_LIMITS.terraform.steps / root.environments.length }
+  const passivePaths = new Set<string>()
   const result =
-    parser && attemptWithBudget(budget, () => evaluateRoot(root, environment, { lookup, parser, readPaths }))
-  const reason = result ? 'that is too large to evaluate' : 'that was not parsed (the option hclParser is missing)'
-  const failure = (): Contents => ({
-    alias: '',
-    releases: [],
-    unread: [describeUnread(`a Terraform module ${reason}`, files)],
-  })
-  const inputs = [...new Set([...files.map(({ path }) => path), ...readPaths])]
+    parser &&
+    attemptWithBudget(budget, () => evaluateRoot(root, environment, { lookup, parser, readPaths }, passivePaths))
+  const cause = result
+    ? ({ why: 'over-limit', message: 'the module is too large to evaluate' } as const)
+    : ({ why: 'not-evaluated', message: 'the option hclParser is missing' } as const)
+  const failure = (): Contents => ({ alias: '', releases: [], unread: files.map(each => describeUnread(each, cause)) })
+  const activePaths = new Set([...files.map(({ path }) => path), ...readPaths])
+  const inputs = [...new Set([...activePaths, ...passivePaths])]
+  const isSure =
+    Array.isArray(result) &&
+    !result.some(({ unread, manifests }) => unread.length > 0 || manifests?.some(canReadSettings))
   return (!result || result instanceof RenderError ? [failure()] : result).map(({ alias, ...contents }) => {
     const unreadText = contents.unread
       .filter(({ affectsAllObjects }) => affectsAllObjects)
@@ -132,6 +146,7 @@ function readEnvironment(
       circumstances: listCircumstances(root, environment, alias),
       file,
       inputs,
+      passiveInputs: isSure ? inputs.filter(path => !activePaths.has(path)) : [],
       ...contents,
       releases,
     }

@@ -16,9 +16,10 @@ import {
 import { callFileFunction, type FileAccess } from './file-functions.ts'
 import { convertToType } from './hcl/convert.ts'
 import type { Block } from './hcl/syntax.ts'
-import { createUnknown, deriveUnknown, type HclMap, type HclValue, toText } from './hcl/values.ts'
+import { blameFile, createUnknown, deriveUnknown, type HclMap, type HclValue, toText, withTitle } from './hcl/values.ts'
 import { isOverrideFile, type Module, type Modules, type PlacedBlock, parseTerraformFile } from './modules.ts'
 import { readResourceMember } from './resource-members.ts'
+import { findSyntaxError } from './syntax-errors.ts'
 
 /** One evaluation of a root module. */
 export interface Run extends FileAccess {
@@ -40,7 +41,10 @@ export interface ModuleCall {
   path: string
   /** Returns undefined if the caller does not set a variable. */
   readArgument(name: string): HclValue | undefined
-  cache: Map<string, { value: HclValue; decide: Decide | undefined; hasForked: boolean } | 'running'>
+  cache: Map<
+    string,
+    { value: HclValue; decide: Decide | undefined; hasForked: boolean; paths: ReadonlySet<string> } | 'running'
+  >
 }
 
 /** Lists the blocks of a type in the files that have `word`. A file that cannot be parsed has none. */
@@ -78,28 +82,49 @@ export function createFileScope(call: ModuleCall, file: ChartFile): FileScope {
   const scope: FileScope = {
     resolve: name => resolveName(name, call),
     callWithFiles: (name, args) => callFileFunction(name, args, run, scope),
-    choose({ fingerprint }) {
+    choose({ title, fingerprint }) {
       run.forks++
-      return run.decide?.(fingerprint)
+      return run.decide?.(fingerprint, { names: [title], fingerprint, origin: undefined })
     },
     place: (map, { start, end }) => run.origins.set(map, { file, start, end }),
+    locate: ({ start, end }) => ({ file, start, end }),
     textOf: ({ start, end }) => file.text().slice(start, end),
   }
   return scope
 }
 
+/** Returns the paths that `work` reads, without recording them in the run. */
+export function collectReads<T>(run: Run, work: () => T): { result: T; paths: ReadonlySet<string> } {
+  const outer = run.readPaths
+  const paths = new Set<string>()
+  run.readPaths = paths
+  try {
+    return { result: work(), paths }
+  } finally {
+    run.readPaths = outer
+  }
+}
+
+export function recordReads({ readPaths }: Run, paths: Iterable<string>): void {
+  for (const path of paths) readPaths.add(path)
+}
+
 function evaluateOnce({ run, cache }: ModuleCall, key: string, evaluate: () => HclValue): HclValue {
   const known = cache.get(key)
-  if (known === 'running') return createUnknown(`${key}, which refers to itself`)
+  if (known === 'running')
+    return { ...createUnknown(key), cause: { why: 'not-evaluated', message: 'it refers to itself' } }
   if (known && (!known.hasForked || known.decide === run.decide)) {
     run.forks += Number(known.hasForked)
+    recordReads(run, known.paths)
     return known.value
   }
   const { forks } = run
   cache.set(key, 'running')
-  const result = attempt(evaluate)
-  const value = result instanceof RenderError ? createUnknown(`${key}, which fails`) : result
-  cache.set(key, { value, decide: run.decide, hasForked: run.forks > forks })
+  const { result, paths } = collectReads(run, () => attempt(evaluate))
+  recordReads(run, paths)
+  const value: HclValue =
+    result instanceof RenderError ? { ...createUnknown(key, `${key} fails`), cause: { why: 'not-evaluated' } } : result
+  cache.set(key, { value, decide: run.decide, hasForked: run.forks > forks, paths })
   return value
 }
 
@@ -117,7 +142,9 @@ const createNamespace = (call: ModuleCall, prefix: string, read: (name: string) 
 function describeMissing({ module, run }: ModuleCall, title: string, name: string): HclValue {
   const isUnread = (file: ChartFile) => isOverrideFile(file) || !parseTerraformFile(file, run.parser)
   const files = module.files.filter(file => file.text().includes(name))
-  return deriveUnknown(title, files.some(isUnread) ? files.map(file => file.text()) : [])
+  const value = deriveUnknown(title, files.some(isUnread) ? files.map(file => file.text()) : [])
+  const error = files.map(file => findSyntaxError(file, run.parser)).find(Boolean)
+  return error ? blameFile(value, error) : value
 }
 
 function resolveName(name: string, call: ModuleCall): HclValue {
@@ -150,7 +177,7 @@ function readVariable(name: string, call: ModuleCall): HclValue | undefined {
   if (needsDefault && !block.attributes.has('default')) return createUnknown(`var.${name}`)
   const value = needsDefault ? readAttribute(block, 'default', scope) : argument
   if (readAttribute(block, 'sensitive', scope) === true)
-    return { ...deriveUnknown('sensitive', [value]), title: `var.${name}` }
+    return withTitle(deriveUnknown('sensitive', [value]), `var.${name}`)
   const converted = attempt(() => convertToType(value, block.attributes.get('type')?.value, scope))
   return converted instanceof RenderError ? deriveUnknown(`var.${name}`, [value]) : converted
 }
@@ -194,7 +221,7 @@ function describeResult(
     block.type === 'data' || /name|account_id/.test(argument) || words.some(word => argument.includes(word))
   const values = [...block.attributes.keys()].filter(isRelated).map(argument => readAttribute(block, argument, scope))
   const nested = block.type === 'data' ? block.blocks.map(scope.textOf) : []
-  return { ...deriveUnknown(`${title}.${name}`, [call.address, formatInstanceKey(key), values, nested]), title }
+  return withTitle(deriveUnknown(`${title}.${name}`, [call.address, formatInstanceKey(key), values, nested]), title)
 }
 
 function readResource(placed: PlacedBlock | undefined, call: ModuleCall): HclValue | undefined {

@@ -3,21 +3,29 @@
 import { fileNameOfPath, isArchive } from '../../base/file-names.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { distinctUnknowns, exploreOutcomes, formatKeys, listDifferences } from '../outcomes.ts'
-import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
-import { mergeSources, type ValuesSource } from '../values-sources.ts'
-import { evaluateBlock, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
 import {
-  findUnknown,
-  fingerprintOf,
-  type HclValue,
-  isCollectionValue,
-  isUnknown,
-  listParts,
-  toText,
-} from './hcl/values.ts'
+  describeConditions,
+  type Exploration,
+  exploreOutcomes,
+  formatKeys,
+  listDifferences,
+  mergeByOutcome,
+  printValuesAt,
+} from '../outcomes.ts'
+import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
+import { distinctUnknowns, groupBySource } from '../unknowns.ts'
+import { listPlaceholders, mergeSources, type ValuesSource } from '../values-sources.ts'
+import { evaluateBlock, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
+import { fingerprintOf, type HclValue, isCollectionValue, isUnknown, listParts, toText } from './hcl/values.ts'
 import type { Run } from './references.ts'
-import { evaluateValues, SET_FIELDS, toUnknownSource, toValuesSources } from './release-values.ts'
+import {
+  evaluateValues,
+  listUses,
+  locateArgument,
+  SET_FIELDS,
+  toUnknownSource,
+  toValuesSources,
+} from './release-values.ts'
 import type { ResourceInstance } from './resources.ts'
 
 export const toPattern = (value: HclValue | undefined): string =>
@@ -46,25 +54,47 @@ function resolveChart(chart: string, repository: string, version: string, { run 
 }
 
 /** Evaluates the values once for each way that their unknown conditions can go. Only the keys that differ are unknown. */
-function readAllBranches(resource: ResourceInstance): { sources: ValuesSource[]; written: HclValue } {
+function readAllBranches(resource: ResourceInstance): { sources: ValuesSource[]; placeholders: Unknown[] } {
   const { run } = resource
   const { forks } = run
   const plain = evaluateValues(resource)
-  const written = [plain.texts, plain.sets]
-  if (run.forks === forks) return { sources: toValuesSources(plain, resource), written }
-  const { outcomes, isComplete } = exploreOutcomes(decide => {
+  if (run.forks === forks) {
+    const sources = toValuesSources(plain, resource)
+    return { sources, placeholders: listPlaceholders(sources) }
+  }
+  const explored = exploreOutcomes(decide => {
     run.decide = decide
     const values = evaluateValues(resource)
     run.decide = undefined
     return toValuesSources(values, resource)
   })
-  const [first = [], ...others] = outcomes
-  const merged = mergeSources(first)
-  const paths = isComplete ? others.flatMap(sources => listDifferences(merged, mergeSources(sources))) : [[]]
-  const differences = paths.length > 0 ? [{ unknown: toUnknownSource(written, formatKeys(paths)) }] : []
-  const otherUnknowns = others.flat().flatMap(({ unknown }) => (unknown ? { unknown } : []))
-  return { sources: [...first, ...otherUnknowns, ...differences], written }
+  const { outcomes, isComplete } = explored
+  const merged = outcomes.map(mergeSources)
+  const paths = isComplete ? merged.flatMap(values => listDifferences(merged[0], values)) : [[]]
+  const whole = toUnknownSource(
+    [plain.texts, plain.sets],
+    locateArgument(resource, 'values', ...SET_FIELDS),
+    formatKeys(paths),
+  )
+  const { title, text } = describeConditions(
+    explored,
+    merged.map(values => printValuesAt(values, paths)),
+  )
+  const condition =
+    isComplete && whole.why !== 'invalid' ? { title, text, keys: whole.keys, origin: whole.origin } : whole
+  const [first = []] = outcomes
+  const unknowns = [...mergeUnknowns(explored), ...(paths.length > 0 ? [condition] : [])]
+  return {
+    sources: [...first.map(({ unknown: _, ...source }) => source), ...unknowns.map(unknown => ({ unknown }))],
+    placeholders: mergeByOutcome(explored, outcomes.map(listPlaceholders)),
+  }
 }
+
+const mergeUnknowns = (explored: Exploration<ValuesSource[]>): Unknown[] =>
+  mergeByOutcome(
+    explored,
+    explored.outcomes.map(sources => sources.flatMap(({ unknown }) => unknown ?? [])),
+  )
 
 /** The script can be the program or one of its arguments. */
 function describeRenderers(renderers: readonly HclValue[], { lookup, rootFolder, readPaths }: Run): string {
@@ -89,7 +119,14 @@ export const PLAIN_ARGUMENTS = new Set(
 const READ_ARGUMENT = /^(?:values|postrender|skip_crds|disable_webhooks|disable_crd_hooks|reset_values|reuse_values)$/
 
 /** Lists what can change or remove any object of the release. */
-function listWholeChanges({ type, block, scope, presence, run }: ResourceInstance): Unknown[] {
+function listWholeChanges(resource: ResourceInstance): Unknown[] {
+  const { type, block, scope, presence, run } = resource
+  const describe = (title: string, argument: string, text: string): Unknown => ({
+    title,
+    origin: locateArgument(resource, argument),
+    why: 'not-evaluated',
+    text,
+  })
   const blocks = listNestedBlocks(block, 'postrender', scope).map(nested => readAttributes(nested.block, nested.scope))
   const renderers = [...blocks, readAttribute(block, 'postrender', scope)].filter(renderer => renderer !== null)
   const others = [...block.attributes.keys(), ...block.blocks.map(typeOfBlock)].filter(
@@ -97,25 +134,25 @@ function listWholeChanges({ type, block, scope, presence, run }: ResourceInstanc
   )
   const text = others.length > 0 ? fingerprintOf(evaluateBlock(block, scope)) : ''
   return [
-    ...others.map(name => ({ title: `the argument ${name}`, text })),
+    ...others.map(name => describe(`the argument ${name}`, name, text)),
     // Its manifests can be filtered or changed before they are applied.
-    ...(type === 'helm_template' ? [{ title: `the use of data.${block.labels.join('.')}`, text: '' }] : []),
-    ...(renderers.length > 0 ? [{ title: 'a post-renderer', text: describeRenderers(renderers, run) }] : []),
-    ...(isUnknown(presence) ? [toUnknownSource(presence)] : []),
+    ...(type === 'helm_template' ? [describe(`the use of data.${block.labels.join('.')}`, '', '')] : []),
+    ...(renderers.length > 0 ? [describe('a post-renderer', 'postrender', describeRenderers(renderers, run))] : []),
+    ...(isUnknown(presence) ? [toUnknownSource(presence, locateArgument(resource, 'count', 'for_each'))] : []),
   ].map(unknown => ({ ...unknown, affectsAllObjects: true }))
 }
 
-function listUnknownFingerprints(value: HclValue): string[] {
-  if (isUnknown(value)) return [value.fingerprint]
-  return isCollectionValue(value) && findUnknown(value) ? [...value.values()].flatMap(listUnknownFingerprints) : []
-}
+const NAMING_ARGUMENTS = ['name', 'namespace', 'chart', 'repository', 'version']
 
 export function readTerraformRelease(resource: ResourceInstance): InstalledRelease {
   const { block, scope, origin, presence } = resource
-  const fields = ['name', 'namespace', 'chart', 'repository', 'version'].map(key => readAttribute(block, key, scope))
+  const fields = NAMING_ARGUMENTS.map(key => readAttribute(block, key, scope))
   const [name = '', namespace = '', chart = '', repository = '', version = ''] = fields.map(toPattern)
-  const { sources, written } = presence === false ? { sources: [], written: null } : readAllBranches(resource)
-  const inputs = [fields, written]
+  const { sources, placeholders } = presence === false ? { sources: [], placeholders: [] } : readAllBranches(resource)
+  // These are not values, but any template can read them.
+  const ofNames = NAMING_ARGUMENTS.flatMap((key, at) =>
+    listUses(fields[at] ?? null, [key, toPattern(fields[at])], locateArgument(resource, key), undefined),
+  )
   return {
     origin,
     chart: resolveChart(chart, repository, version, resource),
@@ -123,7 +160,7 @@ export function readTerraformRelease(resource: ResourceInstance): InstalledRelea
     namespace: namespace || 'default',
     values: sources.flatMap(({ layer }) => layer ?? []),
     unknown: distinctUnknowns([...sources.flatMap(({ unknown }) => unknown ?? []), ...listWholeChanges(resource)]),
-    placeholderSources: findUnknown(inputs) && listUnknownFingerprints(inputs).join(),
+    placeholderSources: groupBySource([...ofNames, ...placeholders]),
     editableFile: sources.findLast(({ editableFile }) => editableFile)?.editableFile,
     isDisabled: presence === false,
     skipCrds: readAttribute(block, 'skip_crds', scope) === true,

@@ -3,7 +3,7 @@
 import { parseStream } from '../../yaml/parse/stream.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { listKeysOfValues, toPlainKey } from '../other-tools/keys.ts'
-import type { InstalledRelease } from '../plan.ts'
+import type { InstalledRelease, Unknown } from '../plan.ts'
 import { readAttribute } from './blocks.ts'
 import { fingerprintOf, type HclMap, type HclValue, isHclList, isHclMap, listParts } from './hcl/values.ts'
 import type { Run } from './references.ts'
@@ -60,8 +60,9 @@ export function readRemoteModule({ block, scope, origin, presence, run }: Resour
     if (folder === undefined || keys.length === 0) return []
     const readLiteral = (name: RegExp) =>
       [findField(settings, name) || findField(args, name)].find(text => text !== '' && !hasPlaceholder(text))
-    const unknown = {
-      title: `the arguments of module ${block.labels[0]}`,
+    const unknown: Unknown = {
+      title: `module ${block.labels[0]}`,
+      why: 'not-evaluated',
       text: fingerprintOf(args),
       keys: keys.some(hasPlaceholder) ? undefined : keys,
     }

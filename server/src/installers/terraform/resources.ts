@@ -130,7 +130,13 @@ function collectFromCallee(placed: PlacedBlock, call: ModuleCall, inherited: Inh
   if (source === undefined) return
   const module = call.run.modules.byFolder.get(call.run.lookup.join(call.module.folder, source))
   const text = file.text().slice(block.start, block.end)
-  if (!module) result.missingModules.push({ title: `module ${source}, which is not in these files`, text })
+  if (!module)
+    result.missingModules.push({
+      title: `module ${source}`,
+      origin: { file, start: block.start, end: block.end },
+      why: 'missing',
+      text,
+    })
   if (!module || !call.run.modules.relevant.has(module) || inherited.folders.includes(module.folder)) return
   const aliases = passAliases(block, inherited)
   const folders = [...inherited.folders, module.folder]

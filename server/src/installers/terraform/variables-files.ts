@@ -11,11 +11,20 @@ import { isKnown } from '../commands/symbols.ts'
 import type { ApplyCommand } from './apply-commands.ts'
 import { readAttribute } from './blocks.ts'
 import { callFunction } from './hcl/functions.ts'
-import { deriveUnknown, type HclMap, type HclValue, isHclMap } from './hcl/values.ts'
+import {
+  blameFile,
+  deriveUnknown,
+  type HclMap,
+  type HclValue,
+  isHclMap,
+  type UnknownValue,
+  withTitle,
+} from './hcl/values.ts'
 import { type Module, parseTerraformFile } from './modules.ts'
 import { listScriptPaths, type OutsideVariable } from './outside-variables.ts'
 import { listPassedFiles } from './passed-files.ts'
 import { createFileScope, type ModuleCall } from './references.ts'
+import { findSyntaxError, isJson } from './syntax-errors.ts'
 
 export interface Environment {
   /** "prod", or "" without a named file. */
@@ -42,8 +51,6 @@ const describeVariable = (module: Module, name: string): string =>
   (findDeclarations(module).get(name) ?? []).map(text => text.split('\n}')[0]).join()
 
 const isRead = ({ unreadReason }: ChartFile): boolean => unreadReason === undefined
-
-const isJson = (file: ChartFile): boolean => file.text().trimStart().startsWith('{')
 
 /** SOPS turns any tfvars file into JSON. */
 const readJsonVariables = memoizeByObject((file: ChartFile): { values?: HclMap } => {
@@ -162,16 +169,24 @@ function readFromFiles(name: string, files: readonly ChartFile[], call: ModuleCa
   const at = files.findLastIndex(file => listSetNames(file, parser)?.includes(name) ?? true)
   const file = files[at]
   if (!file) return undefined
-  if (!listSetNames(file, parser))
-    return overrideValue(name, readFromFiles(name, files.slice(0, at), call), [file.text()], call)
+  if (!listSetNames(file, parser)) {
+    const value = overrideValue(name, readFromFiles(name, files.slice(0, at), call), [file.text()], call)
+    const error = findSyntaxError(file, parser)
+    return error ? blameFile(value, error) : value
+  }
   const body = isJson(file) ? undefined : parseTerraformFile(file, parser)
   return body ? readAttribute(body, name, createFileScope(call, file)) : readJsonVariables(file).values?.get(name)
 }
 
 /** The variable can still have its earlier value or its default, so a diff also sees a change to these. */
-function overrideValue(name: string, earlier: HclValue | undefined, texts: string[], { module }: ModuleCall): HclValue {
+function overrideValue(
+  name: string,
+  earlier: HclValue | undefined,
+  texts: string[],
+  { module }: ModuleCall,
+): UnknownValue {
   const fallback = earlier === undefined ? describeVariable(module, name) : earlier
-  return { ...deriveUnknown('outside', [fallback, ...texts]), title: `var.${name}` }
+  return withTitle(deriveUnknown('outside', [fallback, ...texts]), `var.${name}`)
 }
 
 /** Returns undefined if nothing sets a variable. */

@@ -4,7 +4,8 @@ import { groupBy } from '../../../base/group-by.ts'
 import { failRendering, RenderError, spendSteps } from '../../../helm/model/failure.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import { attempt } from '../../attempt.ts'
-import { callFunction, orUnknown, withUnknownParts } from './functions.ts'
+import { callFunction, orUnknown } from './functions.ts'
+import { listUnknownParts } from './parts.ts'
 import { type Conditional, type Expression, type Loop, SPLAT_ITEM } from './syntax.ts'
 import { findConversion } from './unify.ts'
 import {
@@ -87,7 +88,8 @@ function joinParts(parts: HclList): HclValue {
   // The result can stay in memory, as the value of a local.
   for (const { length } of texts) spendSteps(length / 8)
   const text = normalizeText(texts.join(''))
-  return parts.some(isUnknown) ? withUnknownParts(text, deriveUnknown('template', parts)) : text
+  if (!parts.some(isUnknown)) return text
+  return { ...deriveUnknown('template', parts), pattern: text, parts: parts.flatMap(listUnknownParts) }
 }
 
 function toMap(entries: readonly HclList[]): HclValue {

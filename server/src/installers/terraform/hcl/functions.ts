@@ -4,6 +4,7 @@ import { failRendering, RenderError, spendSteps } from '../../../helm/model/fail
 import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { attempt } from '../../attempt.ts'
 import { COLLECTION_FUNCTIONS, SHALLOW_FUNCTIONS } from './collection-functions.ts'
+import { addTags, withTaggedParts } from './parts.ts'
 import { type HclFunction, PATTERN_FUNCTIONS, TEXT_FUNCTIONS } from './text-functions.ts'
 import { unifyItems } from './unify.ts'
 import {
@@ -97,7 +98,7 @@ const LENIENT_FUNCTIONS: Readonly<Record<string, HclFunction>> = {
 /** Turns the strings with placeholders back into unknown values. */
 export function withUnknownParts(value: HclValue, source: UnknownValue): HclValue {
   spendSteps(1)
-  if (typeof value === 'string') return hasPlaceholder(value) ? { ...source, pattern: value } : value
+  if (typeof value === 'string') return hasPlaceholder(value) ? { ...source, pattern: value, parts: undefined } : value
   // Each part needs its own fingerprint, or two conditions would count as the same. A whole scalar can have any type.
   const convertPart = (item: HclValue, key: HclValue) => {
     const part = deriveUnknown('part', [source, key])
@@ -116,7 +117,14 @@ function callWithPatterns(name: string, work: HclFunction, args: HclList): HclVa
   // A string that is wholly unknown can be decoded to anything, and can be a format with any verbs.
   const isOpen =
     result instanceof RenderError || result === PLACEHOLDER || (isUnknown(args[0]) && /^format|encode$/.test(name))
-  return isOpen ? unknown : withUnknownParts(result, unknown)
+  if (isOpen) return unknown
+  const value = withUnknownParts(result, unknown)
+  // The verbs of a format change its arguments, so there the text around them counts.
+  if (name === 'format') return value
+  const sources: UnknownValue[] = []
+  const operation = name === 'indent' ? name + fingerprintOf(args[0] ?? null) : name
+  const tagged = attempt(() => work(args.map(arg => addTags(arg, operation, sources))))
+  return tagged instanceof RenderError ? value : withTaggedParts(value, tagged, sources)
 }
 
 const findIn = (table: Readonly<Record<string, HclFunction>>, name: string): HclFunction | undefined =>

@@ -4,6 +4,7 @@ import { memoizeByObject } from '../../../base/memoize.ts'
 import { sha256Hex } from '../../../helm/functions/encodings.ts'
 import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../../../helm/model/failure.ts'
 import { PLACEHOLDER } from '../../../yaml/placeholder.ts'
+import type { Unknown } from '../../plan.ts'
 
 export type HclValue = null | boolean | number | string | HclList | HclSet | HclMap | UnknownValue
 export type HclList = readonly HclValue[]
@@ -19,6 +20,10 @@ export interface UnknownValue {
   fingerprint: string
   /** For a string, its text with a placeholder for each unknown part. */
   pattern?: string | undefined
+  /** The source of each placeholder in its text, without the text around them. Default: the value itself. */
+  parts?: readonly UnknownValue[] | undefined
+  /** Set if there is more to say than that the files do not decide it. */
+  cause?: Pick<Unknown, 'why' | 'origin' | 'message'> | undefined
   /** For a resource, a module or the like, returns a member if the files have it. */
   member?(name: string): HclValue | undefined
 }
@@ -34,15 +39,18 @@ export const isCollectionValue = (value: HclValue | undefined): value is HclList
 
 export const createUnknown = (title: string, fingerprint = title): UnknownValue => ({ title, fingerprint })
 
-/** Returns the first unknown value at any depth. */
+export const isBroken = (value: UnknownValue | undefined): boolean => value?.cause?.why === 'invalid'
+
+/** Returns the first unknown value at any depth. One from a broken file wins, because the user can fix that. */
 export function findUnknown(value: HclValue): UnknownValue | undefined {
   if (isUnknown(value)) return value
   return isCollectionValue(value) ? findUnknownItem(value).unknown : undefined
 }
 
-const findUnknownItem = memoizeByObject((collection: HclList | HclSet | HclMap) => ({
-  unknown: [...collection.values()].map(findUnknown).find(Boolean),
-}))
+const findUnknownItem = memoizeByObject((collection: HclList | HclSet | HclMap) => {
+  const unknowns = [...collection.values()].map(findUnknown)
+  return { unknown: unknowns.find(isBroken) ?? unknowns.find(Boolean) }
+})
 
 const shorten = (text: string): string => {
   spendCharacters(text.length)
@@ -64,7 +72,19 @@ const fingerprintOfItems = memoizeByObject((collection: HclList | HclSet | HclMa
 /** The result of an operation that cannot be computed from these inputs. */
 export const deriveUnknown = (operation: string, inputs: HclList): UnknownValue => ({
   title: findUnknown(inputs)?.title ?? operation,
+  cause: findUnknown(inputs)?.cause,
   fingerprint: shorten(operation + fingerprintOf(inputs)),
+})
+
+/** Names a value after a reference, unless it comes from a broken file. */
+export const withTitle = (value: UnknownValue, title: string): UnknownValue =>
+  isBroken(value) ? value : { ...value, title, cause: undefined }
+
+/** Makes a value lead back to the file that could not be read. */
+export const blameFile = (value: UnknownValue, { title, why, origin, message }: Unknown): UnknownValue => ({
+  ...value,
+  title,
+  cause: { why, origin, message },
 })
 
 /** Go compares bytes, so a character above U+FFFF comes after all others. */
