@@ -4,9 +4,11 @@
  */
 
 import { listAnd } from '../../../base/wording.ts'
-import { formatConditions } from '../../contract/truth.ts'
+import { allHold, type Condition, formatConditions, hasConditions } from '../../contract/truth.ts'
 import { isDoubt } from '../evaluate/doubts.ts'
 import type { EvaluatedConnection } from './outcome.ts'
+import type { SideResult } from './results.ts'
+import { findClosestNetworkRule } from './trace/closest-rule.ts'
 
 /** An evaluation, with the reasons why its verdict is uncertain. */
 export interface DoubtedConnection {
@@ -33,7 +35,9 @@ export function doubtAssumptions(
     return doubted.ports && allowed ? { ...unchanged, evaluated: doubted } : unchanged
   const sides = [doubted.egress, doubted.ingress].filter(({ verdict }) => verdict === 'depends')
   const denyingSide = sides.find(({ likely }) => likely === 'denied')
-  const conditions = denyingSide?.conditions ?? sides.flatMap(side => side.conditions)
+  const conditions =
+    denyingSide?.conditions ??
+    sides.flatMap(side => findNearPeerConditions(evaluated[side.side], side) ?? side.conditions)
   const doubts = sides.flatMap(side => side.conditions).filter(isDoubt)
   const isOpposite = allowed === (denyingSide !== undefined)
   const assumed = listAnd([...new Set(doubts.map(doubt => doubt.assumed))]) || 'the files are complete'
@@ -47,6 +51,24 @@ export function doubtAssumptions(
       ...new Set(doubts.map(({ advice }) => advice)),
     ],
   }
+}
+
+/**
+ * Returns the conditions under which the peer that the answer calls the near miss allows the connection. The evaluator
+ * only knows those of the first peer that may match, which is usually meant for another namespace.
+ */
+function findNearPeerConditions(assumed: SideResult, doubted: SideResult): readonly Condition[] | undefined {
+  if (assumed.verdict !== 'denied' || doubted.why !== 'policies' || doubted.ruling) return undefined
+  const closest = findClosestNetworkRule(assumed)
+  if (!closest?.nearPeer) return undefined
+  const policy = doubted.policies.find(({ indexed }) => indexed === closest.policy.indexed)
+  const evaluation = policy?.rules.find(({ rule }) => rule === closest.evaluation.rule)
+  const peer = evaluation?.peers.find(({ peer }) => peer === closest.nearPeer?.peer)
+  if (!policy || !evaluation || !peer) return undefined
+  const allows = allHold([policy.selects, peer.matches, evaluation.rule.when ?? true, evaluation.portMatches])
+  // The answer names what it depends on, such as a script that sets a label, and the advice must be about the same facts.
+  const listFacts = (conditions: readonly Condition[]) => [...new Set(conditions.map(({ on }) => on))].join()
+  return hasConditions(allows) && listFacts(allows) === listFacts(doubted.conditions) ? allows : undefined
 }
 
 /** These assumptions are conditions of an uncertain answer, so it does not also state them. */

@@ -176,6 +176,10 @@ export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean 
   }
 }
 
+/** Checks whether a peer nearly matches, and has the name of the end's namespace as the value of the missing label. */
+export const isNearPeerByName = (result: PeerResult, end: Endpoint): boolean =>
+  result.cause.type === 'namespace-labels' && isByName(result.cause.unmet, end) && isNearPeer(result, end)
+
 function isNearNamespace(unmet: FailedRequirement, { podSelector }: Peer, end: Endpoint): boolean {
   const asksForPods = podSelector !== undefined && !selectsAll(podSelector)
   return asksForPods ? isNonEmptyMatch(podSelector, 'pod', end) : unmet.only || isByName(unmet, end)
