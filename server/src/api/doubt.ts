@@ -1,6 +1,7 @@
 /** Why something cannot be judged. Answers, lists, expectations, diffs and the editor all take their words from here. */
 
-import { capitalize } from '../base/wording.ts'
+import { groupBy } from '../base/group-by.ts'
+import { capitalize, listAnd, PHRASES_LIMIT, shortenList } from '../base/wording.ts'
 
 export type DoubtReason =
   | 'not-downloaded'
@@ -99,5 +100,19 @@ export const formatDoubtedSource = (title: string, { why, about, message }: Doub
 /** "The chart is not downloaded", without a period. */
 export const formatDoubtSentence = ({ why, about, message }: Doubt): string =>
   withMessage(REASONS[why].sentence(about), message)
+
+/** These reasons have one sentence for any number of things. */
+const TAKES_LIST: readonly DoubtReason[] = ['unknown-value', 'outside-files', 'not-evaluated']
+
+/** Says each reason once. */
+export function formatDoubtSentences(doubts: readonly Doubt[]): string[] {
+  const groups = groupBy(doubts, ({ why, about, message }) =>
+    JSON.stringify([why, message, TAKES_LIST.includes(why) || about]),
+  )
+  return Array.from(groups.values(), alike => {
+    const things = [...new Set(alike.flatMap(({ about }) => about ?? []))]
+    return formatDoubtSentence({ ...alike[0], about: listAnd(shortenList(things, PHRASES_LIMIT)) || undefined })
+  })
+}
 
 export const adviseOnDoubt = (why: DoubtReason): string | undefined => REASONS[why].advice

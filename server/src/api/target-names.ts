@@ -53,4 +53,6 @@ export function findTargetsByShortName(shortName: string, names: readonly string
  */
 export const isTargetEvident = (targets: readonly string[], path: string | undefined): boolean =>
   targets.length === 1 &&
-  targets.every(target => ['', '.'].includes(target) || `${path}/`.startsWith(`${titleOfTarget(target)}/`))
+  targets.every(
+    target => ['', '.'].includes(target) || `${path}/`.startsWith(`${titleOfTarget(target).replace(/:[^/]*$/, '')}/`),
+  )

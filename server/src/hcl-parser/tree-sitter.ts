@@ -77,7 +77,7 @@ function findProblem(parser: Parser, text: string): { start: number; message: st
   const start = end + text.slice(end).search(/\S|$/)
   const char = text.charAt(start)
   const token = /[{}[\]()=,:]/.test(char) ? `"${char}"` : 'text'
-  return { start, message: `invalid HCL: unexpected ${char === '' ? 'end of file' : token}` }
+  return { start, message: `unexpected ${char === '' ? 'end of file' : token}` }
 }
 
 export async function startTreeSitter(): Promise<HclParser> {

@@ -10,6 +10,7 @@ import { type Chart, readChartObject } from '../../cluster/chart.ts'
 import { formatMinors, listMinors, type Minor, resolveVersionRange } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { documentAsObject } from '../../objects/whole-object.ts'
+import { createFileLookups } from '../../workspace/answers/names-in-files.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import { listScriptsAround, nameInWorkTree } from '../../workspace/files/named-by-script.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
@@ -70,6 +71,7 @@ export function checkPolicy(
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
     listDefinitions: snapshot && (() => snapshot.memo(listWrittenDefinitions)),
+    listTexts: snapshot?.memo(createFileLookups).listTexts,
     isEnabledForCheck,
     releaseName: object.rendered?.release?.name,
     // Only the template text shows for which Kubernetes versions a field is rendered.

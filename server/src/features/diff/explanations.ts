@@ -90,7 +90,9 @@ function explainByGap({ causes: [cause] }: Draft, entry: DiffEntry, { gaps, chan
   const { name } = readObjectName(cause.object)
   const holdsObject = ({ uri, document }: KubernetesObject) =>
     uri === cause.object.uri || [cause.object.kind ?? '', name].every(word => document.text.includes(word))
-  return findHidingGaps(cause, gaps, changes)
+  // A workload does not move into the values of an unread chart.
+  const candidates = 'workload' in entry ? gaps.filter(({ hasOnlyOtherInputs }) => !hasOnlyOtherInputs) : gaps
+  return findHidingGaps(cause, candidates, changes)
     .filter(gap => [gap.target, gap.otherTarget].includes(entry.target) || (gap.cause && holdsObject(gap.cause.object)))
     .map(({ reason }) => reason)
 }

@@ -18,6 +18,7 @@ import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { createFileLookups, type FileLookups } from '../../workspace/answers/names-in-files.ts'
 import { describeRowCondition, type Row } from '../../workspace/answers/rows.ts'
+import { joinUnreadSources } from '../../workspace/answers/unread-sources.ts'
 import { policyObjects } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
@@ -169,7 +170,13 @@ function* queryMergedList<R extends Entry, Default>(
     ),
     byDefault,
     dependsOn: listDependsOn(
-      [...rowConditions, ...answer.rows.flatMap(({ conditions }) => conditions)],
+      [
+        ...rowConditions,
+        ...joinUnreadSources(
+          answer.rows.flatMap(({ conditions }) => conditions),
+          snapshot,
+        ),
+      ],
       [...(answer.hasNoTarget && snapshot.files.size > 0 ? [NOT_IN_FILES] : []), ...dependsOn],
     ),
     ...provenance,

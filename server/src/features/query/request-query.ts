@@ -80,7 +80,9 @@ export function createRequestQuery(
     reasonOf: ([first]) => (first && !isAllowedWithoutPolicy(first) ? first.reason().text : undefined),
     isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
     weightOf: answers =>
-      answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),
+      answers[0] && !isAllowedWithoutPolicy(answers[0])
+        ? 2 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers))
+        : Math.min(answers.length, 1),
     denyingObjects: answers => answers.flatMap(answer => listStepObjects(answer.trace(), 'no-match')),
     // Unread sources cannot change these answers: RBAC is purely additive, and no policy blocks loopback.
     isFinal: drafts =>

@@ -66,7 +66,7 @@ function toYamlError(message: string | undefined, text: string, at: number, orig
   const [line = ''] = text.slice(text.lastIndexOf('\n', at - 1) + 1).split('\n', 1)
   if (hasPlaceholder(line) && !line.includes('\t'))
     return new RenderError('the YAML depends on an unknown value', 'unsupported', origin)
-  return new RenderError(message ? `invalid YAML: ${message}` : 'invalid YAML', 'failure', origin)
+  return new RenderError(message || 'it is not YAML', 'failure', origin)
 }
 
 /** Reads the documents of a text as helmfile does. */

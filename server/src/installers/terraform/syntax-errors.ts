@@ -1,19 +1,10 @@
 /** Locates the syntax error in a file of Terraform. No message quotes the file, because tfvars files have passwords. */
 
-import type { HclParser } from '../../api/hcl.ts'
+import type { HclParser, SyntaxProblem } from '../../api/hcl.ts'
+import { uncapitalize } from '../../base/wording.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Unknown } from '../plan.ts'
 import { parseTerraformFile } from './modules.ts'
-
-export interface SyntaxProblem {
-  start: number
-  message: string
-}
-
-/** The parser of `loadHclParser` can also explain why it rejects a text. */
-export interface ExplainingHclParser extends HclParser {
-  findProblem?(text: string): SyntaxProblem | undefined
-}
 
 function readJsonError(text: string): string | undefined {
   try {
@@ -28,8 +19,7 @@ function findJsonProblem(text: string): SyntaxProblem | undefined {
   const error = readJsonError(text)
   if (error === undefined) return undefined
   const [, problem, position] = /^([^"]*?)(?: in JSON)? at position (\d+)/.exec(error) ?? []
-  if (problem)
-    return { start: Number(position), message: `invalid JSON: ${problem.replace(/^./, char => char.toLowerCase())}` }
+  if (problem) return { start: Number(position), message: uncapitalize(problem) }
   // For an unexpected token, V8 quotes the text instead of a position. The shortest prefix with that error ends there.
   let [start, end] = [0, text.length]
   while (start < end) {
@@ -37,12 +27,12 @@ function findJsonProblem(text: string): SyntaxProblem | undefined {
     if (readJsonError(text.slice(0, middle + 1))?.startsWith('Unexpected token')) end = middle
     else start = middle + 1
   }
-  return { start, message: `invalid JSON: unexpected ${start < text.length ? 'character' : 'end of file'}` }
+  return { start, message: `unexpected ${start < text.length ? 'character' : 'end of file'}` }
 }
 
 export const isJson = (file: ChartFile): boolean => file.text().trimStart().startsWith('{')
 
-function findProblem(file: ChartFile, parser: ExplainingHclParser): SyntaxProblem | undefined {
+function findProblem(file: ChartFile, parser: HclParser): SyntaxProblem | undefined {
   // An encrypted file is not a mistake, and the editor does not keep the text of every JSON file.
   if (file.unreadReason !== undefined || /^\0GITCRYPT|^\$ANSIBLE_VAULT|^$/.test(file.text())) return undefined
   if (isJson(file) || file.path.endsWith('.json')) return findJsonProblem(file.text())

@@ -2,7 +2,7 @@
 
 import { withPeriod } from '../../api/answer-notes.ts'
 import type { NotCompared } from '../../api/diff.ts'
-import { adviseOnDoubt, formatDoubtSentence } from '../../api/doubt.ts'
+import { adviseOnDoubt, formatDoubtSentences } from '../../api/doubt.ts'
 import { distinguishTargets, isTargetEvident } from '../../api/target-names.ts'
 import { formatChange, joinChanges } from '../../api/uncompared-change.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -38,8 +38,11 @@ const groupByChange = (items: readonly NotCompared[]) => [
 export const countChanges = (items: readonly NotCompared[]): string =>
   formatQuantity([...groupByFile(items)].flatMap(groupByChange).length, 'change')
 
-const listTargets = (items: readonly NotCompared[]): string[] =>
-  distinct(items.map(({ target }) => target)).filter(Boolean)
+/** Further values, as in "infra@prod+unknown", or a single release, as in "helmfile.yaml:db", make no other environment. */
+function listTargets(items: readonly NotCompared[]): string[] {
+  const targets = new Set(items.map(({ target }) => target).filter(Boolean))
+  return [...targets].filter(target => !targets.has(target.replace(/[+:][^+:]*$/, '')) || !/[+:]/.test(target))
+}
 
 function toBlock(items: readonly [NotCompared, ...NotCompared[]], hasSeveralTargets: boolean): DraftBlock {
   const [{ isError, changedLine }] = items
@@ -74,9 +77,7 @@ function toLine(items: readonly [NotCompared, ...NotCompared[]]): DraftLine {
 
 function describeDoubts(items: readonly NotCompared[]): string[] {
   const current = items.filter(({ isInBaseline }) => !isInBaseline)
-  const sentences = (current.length > 0 ? current : items).map(
-    item => `${item.isInBaseline ? 'Before the change: ' : ''}${withPeriod(formatDoubtSentence(item))}`,
-  )
-  const { shown, more } = cutList(distinct(sentences), PHRASES_LIMIT)
-  return [...shown, ...(more ? [`${more} like that.`] : [])]
+  const sentences = formatDoubtSentences(current.length > 0 ? current : items).map(withPeriod)
+  const { shown, more } = cutList(sentences, PHRASES_LIMIT)
+  return [...(current.length > 0 ? [] : ['Before the change:']), ...shown, ...(more ? [`${more} like that.`] : [])]
 }

@@ -53,12 +53,18 @@ function* findTemplateConditions<T>(context: QueryContext<T>, row: Row<T>): Task
   return canBranchesInteract || !query.isSame(value, row.value) ? [WITH_CONDITIONS] : []
 }
 
-/** Shows the first row. If all rows agree, it shows the most informative one, such as a row with a deciding rule. */
-export function chooseShownRow<T>(allRows: readonly Row<T>[], { query, scenarios }: QueryContext<T>): Row<T> {
+/** Shows the first row, or a more informative one with the same result, such as a row with a deciding rule. */
+export function chooseShownRow<T>(
+  allRows: readonly Row<T>[],
+  { query, scenarios, selection }: QueryContext<T>,
+): Row<T> {
   // A list is for what the files install by default.
   const rows = query.type === 'list' ? allRows.filter(({ cluster }) => !scenarios.get(cluster)?.isAdded) : allRows
   const [first] = rows as [Row<T>]
   const showsLargest = query.type === 'list' && query.showsLargest
-  if (!showsLargest && !rows.every(row => isSameResult(row, first, query))) return first
-  return rows.reduce((best, row) => (query.weightOf(row.value) > query.weightOf(best.value) ? row : best))
+  const alike = showsLargest ? rows : rows.filter(row => isSameResult(row, first, query))
+  const isInstalled = ({ cluster }: Row<T>) => selection.likeliest.includes(cluster) && !scenarios.get(cluster)?.isAdded
+  const candidates =
+    alike.length === rows.length ? rows : [first, ...alike.filter(row => query.type !== 'list' && isInstalled(row))]
+  return candidates.reduce((best, row) => (query.weightOf(row.value) > query.weightOf(best.value) ? row : best))
 }

@@ -41,7 +41,15 @@ export function describeUnreadSources(
     index < changes.length || gap === firstLimit || participants.some(participant => isGapNamed(gap, participant))
   const named = (sources.length === 1 ? sources : sources.filter(isLikely)).map(gap => describeGapAt(gap, snapshot))
   const unread = named.length > 0 ? fitList(named, sources.length, 'source') : countSources(sources, snapshot)
-  return [{ reason: unread, unread, gaps }]
+  return [{ reason: unread, unread, gaps, sources }]
+}
+
+/** Joins the conditions that the rows of a list have for their unread sources. */
+export function joinUnreadSources(conditions: readonly Condition[], snapshot: Snapshot): Condition[] {
+  const unread = conditions.filter(({ sources }) => sources)
+  if (new Set(unread.map(({ reason }) => reason)).size < 2) return [...conditions]
+  const sources = unread.flatMap(({ sources = [] }) => sources)
+  return [...conditions.filter(({ sources }) => !sources), ...describeUnreadSources([], sources, [], snapshot)]
 }
 
 /** "9 sources at apps/a.yaml:6, apps/b.yaml:6 and 7 more (not downloaded)" */

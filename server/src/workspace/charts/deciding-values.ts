@@ -66,9 +66,10 @@ export function inputsOfDecidingValues(
 }
 
 export const inputsOfUnknown = (unknown: readonly Unknown[]): GapInput[] =>
-  unknown.map(({ title, text, origin }) => ({
+  unknown.map(({ title, text, origin, keys }) => ({
     name: title,
-    title: nameUnknown(title),
+    title: title === origin?.file.path ? 'an input' : nameUnknown(title),
+    keys,
     text,
     path: origin?.file.path,
     offset: origin?.start,

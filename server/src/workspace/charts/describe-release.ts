@@ -21,16 +21,16 @@ export function describeRelease(
   return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
 }
 
-/** "chart shop as deploy.sh:12 installs it, release web, namespace shop" */
-export const describeInstalledRelease = (
+/** Lists what is assumed about a release that an installer leaves open: "chart shop in namespace default". */
+export function listAssumptionsOfOpenRelease(
   chart: Chart,
-  description: string,
-  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+  { name, namespace }: Partial<Record<'name' | 'namespace', string | undefined>>,
   shownSet: readonly string[] = [],
-): string =>
-  [
-    `chart ${chart.name} ${description}`,
-    ...shownSet.map(set => `with ${set}`),
-    `release ${name}`,
-    `namespace ${namespace}`,
-  ].join(', ')
+): string[] {
+  const parts = [
+    ...(shownSet.length > 0 ? [`with ${shownSet.join(' + ')}`] : []),
+    ...(name === undefined ? [] : [`as release ${name}`]),
+    ...(namespace === undefined ? [] : [`in namespace ${namespace}`]),
+  ]
+  return parts.length > 0 ? [`chart ${chart.name} ${parts.join(' ')}`] : []
+}

@@ -7,7 +7,6 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import type { ChartReference, InstalledRelease, InstallPlan, Unknown } from '../../installers/plan.ts'
-import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
 import {
@@ -17,7 +16,7 @@ import {
   keepDecidingSources,
   nameUnknown,
 } from '../charts/deciding-values.ts'
-import { describeInstalledRelease } from '../charts/describe-release.ts'
+import { listAssumptionsOfOpenRelease } from '../charts/describe-release.ts'
 import type { Project } from '../project/project.ts'
 import { identifyChart, inputsOfValues, listUnknownKeys, sourceInput, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases, withAssumptions } from '../targets/resource.ts'
@@ -54,12 +53,10 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
   const { origin } = release
   const editableFile = findEditableFile(release, context)
   const fileName = project.pathFromConfiguration(origin.file.path)
-  const line = lineAt(lineStartsOf(origin.file.text()), origin.start) + 1
   const paths = [plan.file.path, ...plan.inputs, ...listValuesPaths(release)]
   const files = paths.flatMap(path => project.fileAt(path) ?? [])
   return {
     title: `release ${key}`,
-    description: `as ${fileName}:${line} installs it`,
     findUnknown() {
       const unknown = findDecidingValues(chart, release, fileName)
       if (unknown.length === 0) return { unknown, unknownInputs: [] }
@@ -72,7 +69,7 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
         ],
       }
     },
-    installer: { editableFile },
+    installer: { editableFile, origin },
     files,
     inputs: [
       chart,
@@ -146,7 +143,7 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: Pl
     }
     const open = {
       ...fields,
-      description: assumptions.length > 0 ? `${fields.description} (${assumptions.join(', ')})` : fields.description,
+      assumptions,
       plan: identifyPlan(plan),
       values: release.values,
       ...findUnknown(),
@@ -197,7 +194,7 @@ function* buildRelease(resolved: ResolvedRelease, context: PlanContext): Task<Ap
       files: files.map(({ path }) => path),
     }))
   }
-  const { findUnknown, inputs, title, description, installer } = describe(resolved, chart, context)
+  const { findUnknown, inputs, title, installer } = describe(resolved, chart, context)
   const { name = defaultReleaseName(chart), namespace = 'default', values, skipCrds } = release
   const settings = {
     name,
@@ -208,7 +205,10 @@ function* buildRelease(resolved: ResolvedRelease, context: PlanContext): Task<Ap
     installer,
     inputs,
     ...reuse('unknown', inputs, findUnknown),
-    assumed: [describeInstalledRelease(chart, description, { name, namespace })],
+    assumed: listAssumptionsOfOpenRelease(chart, {
+      name: release.name === undefined ? name : undefined,
+      namespace: release.namespace === undefined ? namespace : undefined,
+    }),
   }
   const applied = yield* installChart(chart, settings, { ...context, reuse })
   if (!release.isDisabled) return applied
@@ -298,5 +298,5 @@ const toUnreadGap = (part: Unknown, { file }: InstallPlan): Gap => ({
   isForAnyRow: part.affectsAllObjects,
   cause: { type: 'unsupported' },
   scope: IN_ALL_NAMESPACES,
-  inputs: inputsOfUnknown([part]),
+  inputs: inputsOfUnknown([part]).map(input => ({ ...input, title: '' })),
 })

@@ -9,6 +9,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { isChart } from '../charts/chart-target.ts'
 import { identifyInCluster, type ListDefinitions, listAllDefinitions, listDefinitions } from '../targets/conflicts.ts'
 import { type Groups, groupTargets } from '../targets/group.ts'
 import { appliedObjects, isEntryPoint, isPartOfTarget, type Target } from '../targets/target.ts'
@@ -68,7 +69,24 @@ export function* groupForQuery(
   )
     .filter(group => group.some(target => chosenSet.has(target)))
     .filter(group => group.length > 1 || !group.some(target => alone.has(target)))
-  return { groups: [...joined, ...Array.from(alone, target => [target])], isComplete }
+  return { groups: joinBootstrapInstallers([...joined, ...Array.from(alone, target => [target])], isRead), isComplete }
+}
+
+/**
+ * A script that only installs unread charts, such as Argo CD itself, is no alternative to the entry points. Its gaps join them,
+ * which can only add doubt.
+ */
+function joinBootstrapInstallers(groups: readonly (readonly Target[])[], isRead: ReadTest): (readonly Target[])[] {
+  const isBootstrap = (target: Target) =>
+    target.plan !== undefined &&
+    !isEntryPoint(target) &&
+    !isChart(target) &&
+    !appliedObjects(target).some(object => isRead(object, target))
+  const ofInstallers = groups.filter(group => group.every(isBootstrap))
+  if (ofInstallers.length === 0 || !groups.some(group => group.some(isEntryPoint))) return [...groups]
+  return groups
+    .filter(group => !ofInstallers.includes(group))
+    .map(group => (group.some(isEntryPoint) ? [...new Set([...group, ...ofInstallers.flat()])] : group))
 }
 
 /**

@@ -25,6 +25,7 @@ export interface PolicyContext extends ClusterContext {
   /** Whether other files are known, not only this policy. */
   hasDeployed: boolean
   areTogether: AreTogether
+  listTexts: CheckContext['listTexts']
   /** The policy is disabled in its chart, and was only rendered with values that `check` set. */
   isEnabledForCheck: boolean
 }

@@ -5,6 +5,7 @@ import type { LabelSelector } from '../../../objects/selectors.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { CheckContext } from '../../contract/context.ts'
 import { defineRule } from '../../contract/rule.ts'
 import type { PolicyContext } from '../analysis/policy-context.ts'
 import type { NamespaceLabel } from '../evaluate/namespace-hints.ts'
@@ -67,11 +68,11 @@ ingress:
     invented:
       'Kubernetes does not set the label "{key}", so this does not select namespace "{value}" unless someone adds it. Use kubernetes.io/metadata.name.',
   },
-  check({ policy, cluster }, { report }) {
+  check({ policy, cluster, listTexts }, { report }) {
     const selectors = allPolicyRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
     for (const condition of selectors.flatMap(listNameConditions)) {
       const { key, value, at, change, hasOthers } = condition
-      if (hasPlaceholder(value) || mayHaveLabel(condition, cluster)) continue
+      if (hasPlaceholder(value) || mayHaveLabel(condition, cluster, listTexts)) continue
       const isKnown = cluster.namespaces.has(value)
       const isSure = isKnown || BUILT_IN.has(value)
       const isInvented = INVENTED_KEY.test(key)
@@ -114,14 +115,18 @@ function listNameConditions({ path, matchLabels, matchExpressions, incomplete }:
   return [...labels, ...expressions]
 }
 
-function mayHaveLabel({ key, value }: NamespaceLabel, cluster: ManifestIndex): boolean {
+function mayHaveLabel(
+  { key, value }: NamespaceLabel,
+  cluster: ManifestIndex,
+  listTexts: CheckContext['listTexts'],
+): boolean {
   const namespaces = [...cluster.namespaces.values()]
   if (namespaces.some(({ labels, incomplete }) => incomplete || labels.get(key) === value)) return true
   if (!INVENTED_KEY.test(key)) return false
   // A team that gives its own Namespaces this label probably also gives it to those that it defines elsewhere.
   const isDefinedElsewhere = !cluster.namespaces.has(value) && !BUILT_IN.has(value)
   if (isDefinedElsewhere && namespaces.some(({ labels }) => labels.has(key))) return true
-  return readClusterHints(cluster)
+  return readClusterHints({ listTexts })
     .listNamespaceLabels()
     .some(({ keys, values }) => keys?.includes(key) && (values === 'name' || values?.includes(value) !== false))
 }

@@ -4,7 +4,7 @@ import type { UncomparedChange } from '../../../api/diff.ts'
 import { accessKeysFirst, hintsAtAccess, isSizeOrPlace } from '../../../base/access-keys.ts'
 import type { GapInput } from '../../../cluster/gap.ts'
 import type { Version, Versions } from '../../../objects/changes.ts'
-import { mapVersions } from '../../../objects/changes.ts'
+import { mapVersions, VERSIONS } from '../../../objects/changes.ts'
 import { lineOfOrigin } from '../../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import { findChangedInputKeys, groupInputsByKey, VERSION } from '../../../workspace/targets/gap-inputs.ts'
@@ -31,7 +31,12 @@ export function listChangedInputs(
   const parents = new Set(allKeys.flatMap(key => Array.from(key.matchAll(/\./g), ({ index }) => key.slice(0, index))))
   const keys = allKeys.filter(key => !parents.has(key) && !(isChart && isSizeOrPlace(key)))
   const byKey = mapVersions(version => groupInputsByKey(inputs[version]))
-  const changes = accessKeysFirst(keys).map((key): ChangedInput => {
+  // A key that is new or gone also brings or takes the source of its placeholder.
+  const isNamedByKeys = (key: string) =>
+    VERSIONS.flatMap(version => byKey[version].get(key) ?? []).every(
+      input => input.keys?.length && input.keys.every(each => keys.includes(each)),
+    )
+  const changes = accessKeysFirst(keys.filter(key => !isNamedByKeys(key))).map((key): ChangedInput => {
     const { before = [], after = [] } = mapVersions(version => byKey[version].get(key))
     const isRemoval = after.length < before.length
     const [input] = [...after, ...before]

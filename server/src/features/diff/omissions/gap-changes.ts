@@ -32,16 +32,18 @@ export function describeEditedGap(gap: Gap, version: Version, { snapshots, compa
   const namedPaths = gap.cause.type === 'unsupported' ? (gap.cause.paths ?? []) : []
   const hints = [...(place ? [{ ...place, version }] : []), ...namedPaths.map(path => ({ path }))]
   const template = failedTemplateOf(gap)
-  const isInTemplate = template !== undefined && place !== undefined && !isFileUnchanged(place.path, snapshots)
+  const isEdited = place !== undefined && !isFileUnchanged(place.path, snapshots)
+  const isInTemplate =
+    isEdited && template !== undefined && snapshots[version].project().fileAt(place.path)?.text() === template
   const owners = comparison[version].filter(({ gaps }) => gaps.some(({ id }) => id === gap.id))
-  const subject = gap.subject ?? gap.title
+  const subject = gap.cause.type === 'values' ? gap.title : (gap.subject ?? gap.title)
   return {
     ...doubtOfGap(gap),
     about: doubtOfGap(gap).about ?? nameUnreadPart(gap),
     reason: describeGap(gap),
     change: isInTemplate
       ? { action: actionOnFile(place.path, snapshots), subject: describeTemplate(template) ?? subject }
-      : { action: 'changes', subject, ...(template !== undefined && { inputs: ['an input'] }) },
+      : { action: 'changes', subject, ...(template !== undefined && !isEdited && { inputs: ['an input'] }) },
     hints,
     paths: (owners.length > 0 ? owners : comparison[version]).map(({ files }) => files),
   }

@@ -1,0 +1,61 @@
+/** Says which line of a script, a helmfile or Terraform installs the objects of an answer. */
+
+import type { InstalledBy } from '../../api/target.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
+import type { Origin } from '../../helm/model/types.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { findOriginOfKey } from '../charts/deciding-values.ts'
+import type { InstalledChart } from '../charts/install.ts'
+import { installedChartOf } from '../charts/install.ts'
+import { listAccessReaders } from '../charts/policy-lines.ts'
+import { formatLine, lineOfOrigin } from '../snapshot/gap-places.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { groupInputsByKey, inputsOfValues } from '../targets/gap-inputs.ts'
+
+/** `deciding` are the objects that decide the answer, and `others` those that only have its accounts or pods. */
+export function listInstallerLines(
+  deciding: readonly KubernetesObject[],
+  others: readonly KubernetesObject[],
+  snapshot: Snapshot,
+): InstalledBy[] {
+  const lines = [...groupBy([...deciding, ...others], installedChartOf)].flatMap(
+    ([installed, objects]): InstalledBy | [] => {
+      if (!installed?.installer) return []
+      const { origin } = installed.installer
+      const [key, ...otherKeys] = listDecidingKeys(
+        installed,
+        objects.filter(object => deciding.includes(object)),
+      )
+      const place = formatLine(lineOfOrigin(origin), snapshot)
+      if (key === undefined || otherKeys.length > 0) return { place }
+      const keyOrigin = findOriginOfKey(key, installed.release.values) ?? findFlag(key, origin)
+      return { place, value: { key, place: formatLine(lineOfOrigin(keyOrigin), snapshot) } }
+    },
+  )
+  return distinctBy(lines, ({ place }) => place)
+}
+
+/** Lists the keys that the installer sets, and that the access fields of these objects' templates read. */
+function listDecidingKeys({ chart, release }: InstalledChart, objects: readonly KubernetesObject[]): string[] {
+  if (objects.length === 0) return []
+  const graph = buildCallGraph(chart.loaded)
+  const templates = new Set(objects.map(({ rendered }) => rendered?.template))
+  const isInTemplates = (reader: PlacedStatement) =>
+    [...graph.pathTo(reader).templates].some(file => templates.has(file.text()))
+  return [...groupInputsByKey(inputsOfValues(release.values))]
+    .filter(
+      ([key, inputs]) =>
+        !inputs.some(({ shownName }) => shownName) && listAccessReaders([key], graph).some(isInTemplates),
+    )
+    .map(([key]) => key)
+}
+
+/** A command can continue over several lines. */
+function findFlag(key: string, command: Origin): Origin {
+  const [text = ''] = /^(?:\\\r?\n|.)*/.exec(command.file.text().slice(command.start)) ?? []
+  const start = command.start + Math.max(text.indexOf(`${key}=`), 0)
+  return { ...command, start }
+}

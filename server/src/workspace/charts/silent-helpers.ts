@@ -1,0 +1,34 @@
+/** Finds the calls of helpers that only prepare values, such as one that looks up or generates a password. */
+
+import type { CallGraph, PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import { listAccessReaders } from './policy-lines.ts'
+import { getStatementText } from './statement-relevance.ts'
+
+const CALL = /^\{\{-?\s*(?:include|template)\s+"([^"]+)"\s+[.$]\s*-?\}\}$/
+
+/** Only a value at a written path is known: set .Values.auth "password" … */
+const SET_VALUE = /\bset\s+\$?\.Values((?:\.\w+)*)\s+"(\w+)"/g
+
+const CAN_CHANGE_VALUES = /\b(?:set|unset|\w*[mM]erge\w*|include|template|tpl)\b/
+
+/** Whether a statement only calls a helper that prints nothing, and that sets no value which a role or policy reads. */
+export function callsSilentHelper(call: PlacedStatement, graph: CallGraph): boolean {
+  const name = CALL.exec(getStatementText(call).trim())?.[1]
+  const body = graph.statements.filter(({ definition }) => name !== undefined && definition === name)
+  const code = body
+    .filter(({ statement }) => statement.type !== 'text')
+    .map(getStatementText)
+    .join('\n')
+  const keys = Array.from(code.matchAll(SET_VALUE), ([, path, key]) => `${path}.${key}`.slice(1))
+  return (
+    body.length > 0 &&
+    !body.some(printsText) &&
+    !CAN_CHANGE_VALUES.test(code.replace(SET_VALUE, '')) &&
+    listAccessReaders(keys, graph).every(({ definition }) => definition === name)
+  )
+}
+
+function printsText({ statement }: PlacedStatement): boolean {
+  if (statement.type === 'text') return statement.text.trim() !== ''
+  return statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
+}
