@@ -39,11 +39,19 @@ export interface ClusterContext extends EvaluationContext {
 export function createPolicyContext(
   object: KubernetesObject,
   policy: NetworkPolicy,
-  { deployed, areTogether = areInOneFile, isEnabledForCheck = false }: CheckContext,
+  { deployed, listTexts, areTogether = areInOneFile, isEnabledForCheck = false }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
   const clusterContext = deployed ? deployed().memo(createClusterContext) : clusterContextFrom(EMPTY_CLUSTER, index())
-  return { policy, object, hasDeployed: deployed !== undefined, areTogether, isEnabledForCheck, ...clusterContext }
+  return {
+    policy,
+    object,
+    hasDeployed: deployed !== undefined,
+    areTogether,
+    listTexts,
+    isEnabledForCheck,
+    ...clusterContext,
+  }
 }
 
 /**
