@@ -9,6 +9,7 @@ export type DoubtReason =
   | 'skipped'
   | 'encrypted'
   | 'invalid'
+  | 'invalid-yaml'
   | 'rejected'
   | 'cannot-render'
   | 'required-values'
@@ -55,8 +56,9 @@ const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
   'not-downloaded': describeState('not downloaded'),
   missing: describeState('not in these files'),
   skipped: describeState('not read'),
-  encrypted: describeState('encrypted'),
+  encrypted: describeState('encrypted with SOPS'),
   invalid: { ...describeState('invalid'), advice: 'Fix that first.' },
+  'invalid-yaml': { ...describeState('invalid YAML'), advice: 'Fix that first.' },
   rejected: {
     label: about => `${about} rejects it`,
     sentence: about => `${about} rejects it`,

@@ -3,7 +3,7 @@
 import { withPeriod } from '../../api/answer-notes.ts'
 import type { NotCompared } from '../../api/diff.ts'
 import { adviseOnDoubt, formatDoubtSentences } from '../../api/doubt.ts'
-import { distinguishTargets, isTargetEvident } from '../../api/target-names.ts'
+import { distinguishTargets } from '../../api/target-names.ts'
 import { formatChange, joinChanges } from '../../api/uncompared-change.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { cutList, formatQuantity, listAnd, NAMES_LIMIT, PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
@@ -15,10 +15,9 @@ export const BROKEN_TITLE = 'Broken by the change'
 
 /** Blocks with the same reason follow each other, so that a report can print it once. The first one has the advice. */
 export function draftOmissionBlocks(items: readonly NotCompared[]): DraftBlock[] {
-  const hasSeveralTargets = listTargets(items).length > 1
   const sorted = items.toSorted((a, b) => Number(b.isError === true) - Number(a.isError === true))
   return [...groupBy(sorted, ({ isError, why }) => `${isError} ${why}`).values()].flatMap(ofReason => {
-    const blocks = Array.from(groupByFile(ofReason), ofFile => toBlock(ofFile, hasSeveralTargets))
+    const blocks = Array.from(groupByFile(ofReason), toBlock)
     const advice = adviseOnDoubt(ofReason[0].why)
     return [...groupBy(blocks, ({ doubt }) => doubt).values()].flatMap((alike, i) =>
       alike.map(block => (i === 0 && advice ? { ...block, doubt: `${block.doubt} ${advice}` } : block)),
@@ -44,11 +43,10 @@ function listTargets(items: readonly NotCompared[]): string[] {
   return [...targets].filter(target => !targets.has(target.replace(/[+:][^+:]*$/, '')) || !/[+:]/.test(target))
 }
 
-function toBlock(items: readonly [NotCompared, ...NotCompared[]], hasSeveralTargets: boolean): DraftBlock {
-  const [{ isError, changedLine }] = items
+function toBlock(items: readonly [NotCompared, ...NotCompared[]]): DraftBlock {
+  const [{ isError }] = items
   const targets = listTargets(items)
-  const namesTargets =
-    targets.length > 1 || (hasSeveralTargets && targets.length === 1 && !isTargetEvident(targets, changedLine?.uri))
+  const namesTargets = groupByChange(items).some(ofChange => listTargets(ofChange).length > 1)
   const affects = namesTargets ? [`Affects ${listAnd(shortenList(distinguishTargets(targets), NAMES_LIMIT))}.`] : []
   return {
     titles: isError ? [BROKEN_TITLE] : [],

@@ -1,6 +1,8 @@
 /** Finds the calls of helpers that only prepare values, such as one that looks up or generates a password. */
 
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { CallGraph, PlacedStatement } from '../../helm/analysis/call-graph.ts'
+import type { ChartFile } from '../../helm/model/types.ts'
 import { listAccessReaders } from './policy-lines.ts'
 import { getStatementText } from './statement-relevance.ts'
 
@@ -12,9 +14,10 @@ const SET_VALUE = /\bset\s+\$?\.Values((?:\.\w+)*)\s+"(\w+)"/g
 const CAN_CHANGE_VALUES = /\b(?:set|unset|\w*[mM]erge\w*|include|template|tpl)\b/
 
 /** Whether a statement only calls a helper that prints nothing, and that sets no value which a role or policy reads. */
-export function callsSilentHelper(call: PlacedStatement, graph: CallGraph): boolean {
+function callsSilentHelper(call: PlacedStatement, graph: CallGraph): boolean {
   const name = CALL.exec(getStatementText(call).trim())?.[1]
-  const body = graph.statements.filter(({ definition }) => name !== undefined && definition === name)
+  if (name === undefined) return false
+  const body = graph.statements.filter(({ definition }) => definition === name)
   const code = body
     .filter(({ statement }) => statement.type !== 'text')
     .map(getStatementText)
@@ -32,3 +35,17 @@ function printsText({ statement }: PlacedStatement): boolean {
   if (statement.type === 'text') return statement.text.trim() !== ''
   return statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
 }
+
+/** Returns a function that blanks these calls in a template, so that they do not seem to print objects. Offsets stay. */
+export const createCallBlanker = memoizeByObject((graph: CallGraph) =>
+  memoizeByObject((file: ChartFile): ChartFile => {
+    const calls = graph
+      .statementsIn(file)
+      .filter(call => call.definition === undefined && callsSilentHelper(call, graph))
+    const text = calls.reduce(
+      (rest, { statement: { start, end } }) => rest.slice(0, start) + ' '.repeat(end - start) + rest.slice(end),
+      file.text(),
+    )
+    return calls.length > 0 ? { path: file.path, text: () => text } : file
+  }),
+)

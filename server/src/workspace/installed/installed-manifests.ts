@@ -110,7 +110,7 @@ export function buildManifest(manifest: InstalledManifest, project: Project): Ap
   const toGap = (title: string, scope: GapScope, key = id): Gap => ({
     id: `manifest ${key}`,
     title: elidePlaceholders(title),
-    ...(unknown ? doubtOfUnknown(unknown) : { why: 'invalid', message: 'it is not YAML' }),
+    ...(unknown ? doubtOfUnknown(unknown) : { why: 'invalid-yaml' }),
     origin: unknown?.why === 'invalid' ? (unknown.origin ?? origin) : origin,
     cause: { type: 'unsupported' },
     scope,

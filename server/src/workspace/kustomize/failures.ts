@@ -86,7 +86,7 @@ function findInvalidPatch(patches: readonly Patch[]): Gap[] {
   if (!object || object.document.template) return []
   const source = `the patch ${formatFolderTitle(resolvePath(object.uri))}`
   const gap = createGapForSource(source, { type: 'failure', isInvalidKustomization: true }, WITHOUT_OBJECTS)
-  return [{ ...gap, id: `invalid ${source}`, why: 'invalid', message: object.document.problems[0]?.message }]
+  return [{ ...gap, id: `invalid ${source}`, why: 'invalid-yaml', message: object.document.problems[0]?.message }]
 }
 
 /** Like `findBuildFailures`, for the patches that a HelmRelease in the file `path` applies to its chart's objects. */
@@ -262,7 +262,7 @@ export function findKustomizationSyntaxError({ folder, object }: Kustomization, 
       { type: 'failure', mistake, isInvalidKustomization: true },
       IN_ALL_NAMESPACES,
     ),
-    why: 'invalid',
+    why: 'invalid-yaml',
     message: problem.message,
     id: `invalid ${folder} ${problem.message}`,
   }

@@ -66,6 +66,7 @@ export function readEncryptedPolicy(object: KubernetesObject): Gap | undefined {
   return {
     id: `encrypted ${shape.noun} ${fileName}`,
     title: `the ${shape.noun}`,
+    subject: `a ${shape.noun}`,
     cause: { type: 'encrypted' },
     name: nameSource({ type: 'encrypted', fileName }),
     scope: { ...(shape.isNamespaced ? scopeOfNamespace(fields) : IN_ALL_NAMESPACES), kinds: shape.kinds },

@@ -87,7 +87,7 @@ export const listReleases = (builds: readonly Build[]): ChartRelease[] => [
 export const createGapForSource = (source: string, cause: GapCause, scope = IN_TARGET): Gap => ({
   id: `source ${source}`,
   title: `the objects from ${source}`,
-  subject: source,
+  ...(['remote', 'missing'].includes(cause.type) && { subject: source }),
   cause,
   scope,
 })

@@ -53,7 +53,9 @@ export function listChangedInputs(
       }
     if (input?.title !== undefined)
       return { change: input.title ? { inputs: [input.title] } : {}, key: undefined, hints, isRemoval }
-    const shown = [input?.shownName ?? (key || 'values')]
+    const phrase = input?.shownName ?? (['', 'values'].includes(key) ? 'the values' : undefined)
+    if (phrase) return { change: { inputs: [phrase] }, key: undefined, hints, isRemoval }
+    const shown = [key]
     return { change: isRemoval ? { removedKeys: shown } : { setKeys: shown }, key, hints, isRemoval }
   })
   return changes.toSorted((a, b) => Number('version' in b.change) - Number('version' in a.change))

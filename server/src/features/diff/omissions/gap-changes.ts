@@ -52,7 +52,10 @@ export function describeEditedGap(gap: Gap, version: Version, { snapshots, compa
 /** In a sentence of its own, "it" could also mean the changed file. */
 function nameUnreadPart(gap: Gap): string | undefined {
   if (gap.isChart) return 'the chart'
-  return gap.cause.type === 'remote' ? 'the source' : undefined
+  if (gap.cause.type === 'remote') return 'the source'
+  return doubtOfGap(gap).why === 'not-evaluated' && gap.subject !== undefined && gap.title !== gap.subject
+    ? gap.title
+    : undefined
 }
 
 /** Only one version has the gap. Its source can be in both, as when a template starts to fail. */
@@ -94,6 +97,7 @@ function isSourceOneSided(gap: Gap, version: Version, { comparison, changes }: C
   if (isBuildError(gap) || needsValues(gap) || ['values', 'missing', 'unread', 'limit'].includes(cause.type))
     return false
   if (cause.type === 'unsupported' && cause.change) return false
+  if (object && isKustomization(object.uri) && cause.type !== 'remote') return false
   if (object && !isKustomization(object.uri) && cause.type !== 'dependency')
     return !changes.counterpart(version, object)
   // Only the other version of the chart may be downloaded.
