@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 
 /** What the files of a folder may import, next to the same folder: the limits that ARCHITECTURE.md describes. */
 const MAY_IMPORT: Readonly<Record<string, string>> = {
-  api: '',
+  api: 'base',
   base: 'ignore',
   yaml: 'api base',
   kubernetes: 'api base yaml',

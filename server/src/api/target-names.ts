@@ -32,7 +32,7 @@ const splitSteps = (name: string): string[] => name.split(/(?=[/@:])/)
 export function distinguishTargets(names: readonly string[]): string[] {
   const titles = [...new Set(names)].map(titleOfTarget)
   // The name of a row can be a phrase: "web with values-prod.yaml".
-  if (titles.length < 2 || titles.some(title => title.includes(' '))) return titles
+  if (titles.length < 2 || titles.some(name => name.includes(' '))) return titles
   let lists = titles.map(splitSteps)
   const isShared = (index: number) => lists.every(steps => steps.length > 1 && steps.at(index) === lists[0]?.at(index))
   while (isShared(0)) lists = lists.map(steps => steps.slice(1))

@@ -3,6 +3,7 @@
 import { Gunzip } from 'fflate/browser'
 import { Language, Parser, type TreeCursor } from 'web-tree-sitter'
 import type { HclNode, HclParser } from '../api/hcl.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { GRAMMAR, RUNTIME } from '../generated/hcl-wasm.ts'
 
 function unpack(base64: string): Uint8Array {
@@ -56,12 +57,9 @@ function createReader(text: string): { read(index: number): string; isExhausted(
   return { read, isExhausted: () => remaining < 0 }
 }
 
-/** The log has a line for each character. */
-const MAX_LOGGED_LENGTH = 200_000
-
 /** A tree only shows what the recovery skipped, which can start many lines earlier. The log says where the parser got stuck. */
 function findProblem(parser: Parser, text: string): { start: number; message: string } | undefined {
-  if (text.length > MAX_LOGGED_LENGTH) return undefined
+  if (text.length > INPUT_LIMITS.hclErrorLength) return undefined
   let step = ''
   let isStuck = false
   parser.setLogger(line => {

@@ -23,8 +23,8 @@ export const groupBySource = (uses: readonly Unknown[]): Unknown[] =>
   }))
 
 /** Quoted text can be a secret, unless it is punctuation or a name in a template. */
-const hideValues = (message: string): string =>
-  message
+const hideValues = (parserText: string): string =>
+  parserText
     .replace(/((?:function|variable|template) )?"((?:[^"\\]|\\.)*)"/g, (whole, isName, text) =>
       isName || /^\W{0,3}$/.test(text) ? whole : '"…"',
     )

@@ -34,5 +34,5 @@ export function mergeSources(sources: readonly ValuesSource[]): Dict {
   return merged
 }
 
-export const listPlaceholders = (sources: readonly ValuesSource[]): Unknown[] =>
+export const listPlaceholderSources = (sources: readonly ValuesSource[]): Unknown[] =>
   sources.flatMap(({ placeholders = [] }) => placeholders)

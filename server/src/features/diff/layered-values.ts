@@ -17,7 +17,7 @@ import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { hasChangedPolicySets } from './compare.ts'
 import type { Comparison, Variant, Variants } from './inputs/comparison.ts'
 import type { DiffSettings } from './settings.ts'
-import { describeChangedFile } from './uncompared-files.ts'
+import { listChangedFile } from './uncompared-files.ts'
 
 /** A changed values file, and its chart with that file. */
 interface Layer {
@@ -44,7 +44,7 @@ export function* flipPolicyToggles(
     const { whatIfs, isCut } = yield* findWhatIfs(layer, hasBudget, changesPolicy)
     variants.comparisons.push(...whatIfs)
     const doubt: Doubt = { why: 'over-limit', message: 'trying all toggles of its chart takes too many steps' }
-    if (isCut) variants.notCompared.push(describeChangedFile(layer.file.path, doubt, snapshots))
+    if (isCut) variants.notCompared.push(listChangedFile(layer.file.path, doubt, snapshots))
   }
   return variants
 }

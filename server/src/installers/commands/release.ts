@@ -126,8 +126,12 @@ function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: s
 }
 
 function toUnknown(text: string, fallback: string, { origin }: HelmCall, symbols: Symbols): Unknown {
-  const title = symbols.list(text)[0]?.title ?? fallback
-  return { title, origin: locateInCommand(origin, title.replace(/^\$/, '')), text: symbols.describe(text) }
+  const variable = symbols.list(text)[0]?.title
+  return {
+    title: variable ?? fallback,
+    origin: locateInCommand(origin, variable?.replace(/^\$/, '') ?? fallback),
+    text: symbols.describe(text),
+  }
 }
 
 function readValues(flags: readonly Flag[], chart: ChartReference, call: HelmCall, start: string, run: Run) {

@@ -13,7 +13,7 @@ import {
 } from '../outcomes.ts'
 import type { Unknown } from '../plan.ts'
 import { groupBySource } from '../unknowns.ts'
-import { listPlaceholders, mergeSources } from '../values-sources.ts'
+import { listPlaceholderSources, mergeSources } from '../values-sources.ts'
 import type { Evaluation } from './environment.ts'
 import type { EvaluatedRelease } from './releases.ts'
 import { toPlaceholderValues } from './unknown-values.ts'
@@ -79,7 +79,7 @@ function mergeVariants(first: EvaluatedRelease, row: Row, explored: Exploration<
     placeholderSources: groupBySource(
       mergeByOutcome(
         explored,
-        row.map(variant => (variant ? listPlaceholders(variant.sources) : undefined)),
+        row.map(variant => (variant ? listPlaceholderSources(variant.sources) : undefined)),
       ),
     ),
   }

@@ -26,7 +26,7 @@ import {
   dropDefaults,
   hasSecretReference,
   isWhollyUnknown,
-  listSources,
+  listUnknownSources,
   listVariables,
 } from './unknown-values.ts'
 import { describePath, findValuesFiles, isTemplateFile } from './values-files.ts'
@@ -37,7 +37,7 @@ function listUses(item: Item, path: readonly (string | number)[]): Unknown[] {
   const { value } = item
   if (isDict(value) || isList(value))
     return [...value.entries()].flatMap(([key, child]) => listUses(child, [...path, key]))
-  return (typeof value === 'string' ? listSources(value) : []).map((source, at) => ({
+  return (typeof value === 'string' ? listUnknownSources(value) : []).map((source, at) => ({
     title: listVariables(source)[0] ?? 'the result of a template function',
     origin: locateItem(item),
     text: JSON.stringify([path, at, source]),

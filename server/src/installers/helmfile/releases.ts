@@ -8,7 +8,7 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { nameCondition } from '../outcomes.ts'
 import type { InstalledRelease, Unknown } from '../plan.ts'
 import { groupBySource } from '../unknowns.ts'
-import { listPlaceholders, type ValuesSource } from '../values-sources.ts'
+import { listPlaceholderSources, type ValuesSource } from '../values-sources.ts'
 import { readRepositories, resolveChart } from './charts.ts'
 import { listPassedValues, readHelmfileFlags } from './passed-values.ts'
 import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'
@@ -140,7 +140,7 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
       })),
       ...(installed === undefined ? [describeSwitch(fields, data)] : []),
     ],
-    placeholderSources: groupBySource(listPlaceholders(sources)),
+    placeholderSources: groupBySource(listPlaceholderSources(sources)),
     // An unknown state value can enable it.
     isDisabled: installed === false && values.unknown.length === 0,
     skipCrds: (textAt(fields, 'skipCRDs') || textAt(defaults, 'skipCRDs')) === 'true',

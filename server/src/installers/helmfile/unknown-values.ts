@@ -1,5 +1,6 @@
 /** Unknown values in a helmfile. They are placeholders that remember their source, and those of `env` also their default. */
 
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { sha256Hex } from '../../helm/functions/encodings.ts'
 import { spendCharacters } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
@@ -37,10 +38,7 @@ export const listVariables = (text: string): string[] => [
 ]
 
 /** Leaves only the sources of a text's unknown parts. */
-export const listSources = (text: string): string[] => text.match(SOURCE_MARK) ?? []
-
-/** Keeps a mark short. Its hash still covers all variables. */
-const MAX_NAMES = 8
+export const listUnknownSources = (text: string): string[] => text.match(SOURCE_MARK) ?? []
 
 /** Marks an unknown value as the result of an operation, so that a diff sees a change to any of its inputs. */
 export function markSource(operation: string, inputs: readonly Value[], unknown = PLACEHOLDER): string {
@@ -48,7 +46,7 @@ export function markSource(operation: string, inputs: readonly Value[], unknown 
   spendCharacters(text.length)
   const [name] = inputs
   const isVariable = /^(?:env|requiredEnv)$/.test(operation) && typeof name === 'string' && /^\w{1,80}$/.test(name)
-  const names = isVariable ? [`$${name}`] : listVariables(text).slice(0, MAX_NAMES)
+  const names = isVariable ? [`$${name}`] : listVariables(text).slice(0, DISPLAY_LIMITS.variables)
   return dropSources(unknown) + encodeSource([sha256Hex(text).slice(0, 12), ...names].join(' '))
 }
 

@@ -15,7 +15,7 @@ import type { Unknown } from '../plan.ts'
 import { describeBrokenFile } from '../unknowns.ts'
 import type { ValuesSource } from '../values-sources.ts'
 import { listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
-import { addTags, dropTags, listUnknownParts, readTags } from './hcl/parts.ts'
+import { addTags, dropTags, listUnknownSections, readTags } from './hcl/parts.ts'
 import {
   deriveUnknown,
   findUnknown,
@@ -75,7 +75,7 @@ export function listUses(
   origin: Origin,
   keys: readonly string[] | undefined,
 ): Unknown[] {
-  const parts = listParts(value).flatMap(listUnknownParts)
+  const parts = listParts(value).flatMap(listUnknownSections)
   return parts.map((part, at) => toUnknownSource([part, path, at], origin, keys))
 }
 

@@ -14,7 +14,7 @@ import {
 } from '../outcomes.ts'
 import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
 import { distinctUnknowns, groupBySource } from '../unknowns.ts'
-import { listPlaceholders, mergeSources, type ValuesSource } from '../values-sources.ts'
+import { listPlaceholderSources, mergeSources, type ValuesSource } from '../values-sources.ts'
 import { evaluateBlock, listNestedBlocks, readAttribute, readAttributes, typeOfBlock } from './blocks.ts'
 import { fingerprintOf, type HclValue, isCollectionValue, isUnknown, listParts, toText } from './hcl/values.ts'
 import type { Run } from './references.ts'
@@ -60,7 +60,7 @@ function readAllBranches(resource: ResourceInstance): { sources: ValuesSource[];
   const plain = evaluateValues(resource)
   if (run.forks === forks) {
     const sources = toValuesSources(plain, resource)
-    return { sources, placeholders: listPlaceholders(sources) }
+    return { sources, placeholders: listPlaceholderSources(sources) }
   }
   const explored = exploreOutcomes(decide => {
     run.decide = decide
@@ -86,7 +86,7 @@ function readAllBranches(resource: ResourceInstance): { sources: ValuesSource[];
   const unknowns = [...mergeUnknowns(explored), ...(paths.length > 0 ? [condition] : [])]
   return {
     sources: [...first.map(({ unknown: _, ...source }) => source), ...unknowns.map(unknown => ({ unknown }))],
-    placeholders: mergeByOutcome(explored, outcomes.map(listPlaceholders)),
+    placeholders: mergeByOutcome(explored, outcomes.map(listPlaceholderSources)),
   }
 }
 

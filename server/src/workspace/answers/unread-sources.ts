@@ -3,6 +3,7 @@
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { formatDoubtedSource } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { describeGap, doubtOfGap, isGapNamed } from '../../cluster/gap.ts'
@@ -12,9 +13,6 @@ import { describeGapAt, formatGapPlace } from '../snapshot/gap-places.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { toUnknownChangeGap } from '../targets/resource.ts'
 import type { Condition } from './rows.ts'
-
-/** A longer phrase is hard to read, and "whichrule targets" lists all sources. */
-const MOST_CHARACTERS = 150
 
 /** Several releases or rows can have one source. */
 export const distinctGaps = (gaps: readonly Gap[]): Gap[] => distinctBy(gaps, describeGap)
@@ -65,6 +63,6 @@ function countSources(gaps: readonly Gap[], snapshot: Snapshot): string {
 
 /** Lists the first text, and as many others as fit. */
 function fitList(texts: readonly string[], total: number, noun?: string): string {
-  const shown = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join(', ').length <= MOST_CHARACTERS)
+  const shown = texts.filter((_, i) => i === 0 || texts.slice(0, i + 1).join(', ').length <= DISPLAY_LIMITS.listLine)
   return listAnd(shown.length < total ? [...shown, formatMore(total - shown.length, noun)] : shown)
 }

@@ -76,8 +76,8 @@ export const inputsOfUnknown = (unknown: readonly Unknown[]): GapInput[] =>
   }))
 
 /** The title of a file is its path, which is absolute in the editor. */
-export const nameUnknown = (title: string): string =>
-  elidePlaceholders(/^(?:\/|[\w+.-]+:\/)/.test(title) ? formatFolderTitle(title) : title)
+export const nameUnknown = (name: string): string =>
+  elidePlaceholders(/^(?:\/|[\w+.-]+:\/)/.test(name) ? formatFolderTitle(name) : name)
 
 /** Keeps the sources of the placeholders that a role, a policy or a workload's identity reads. */
 export function keepDecidingSources(chart: Chart, sources: readonly Unknown[]): Unknown[] {

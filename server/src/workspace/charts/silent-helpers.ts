@@ -3,8 +3,9 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { CallGraph, PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
-import { listAccessReaders } from './policy-lines.ts'
 import { getStatementText } from './statement-relevance.ts'
+import { listWrittenKinds } from './template-kinds.ts'
+import { findValueReaders } from './value-readers.ts'
 
 const CALL = /^\{\{-?\s*(?:include|template)\s+"([^"]+)"\s+[.$]\s*-?\}\}$/
 
@@ -13,7 +14,7 @@ const SET_VALUE = /\bset\s+\$?\.Values((?:\.\w+)*)\s+"(\w+)"/g
 
 const CAN_CHANGE_VALUES = /\b(?:set|unset|\w*[mM]erge\w*|include|template|tpl)\b/
 
-/** Whether a statement only calls a helper that prints nothing, and that sets no value which a role or policy reads. */
+/** Whether a statement only calls a helper that prints nothing, and that sets only values for Secrets and ConfigMaps. */
 function callsSilentHelper(call: PlacedStatement, graph: CallGraph): boolean {
   const name = CALL.exec(getStatementText(call).trim())?.[1]
   if (name === undefined) return false
@@ -27,9 +28,15 @@ function callsSilentHelper(call: PlacedStatement, graph: CallGraph): boolean {
     body.length > 0 &&
     !body.some(printsText) &&
     !CAN_CHANGE_VALUES.test(code.replace(SET_VALUE, '')) &&
-    listAccessReaders(keys, graph).every(({ definition }) => definition === name)
+    findValueReaders(keys, graph).every(reader => reader.definition === name || onlyPrintsData(reader, graph))
   )
 }
+
+const onlyPrintsData = (reader: PlacedStatement, graph: CallGraph): boolean =>
+  [...graph.pathTo(reader).templates].every(file => {
+    const kinds = listWrittenKinds(file.text())
+    return kinds.length > 0 && kinds.every(kind => kind === 'Secret' || kind === 'ConfigMap')
+  })
 
 function printsText({ statement }: PlacedStatement): boolean {
   if (statement.type === 'text') return statement.text.trim() !== ''

@@ -5,7 +5,7 @@ import { failRendering, RenderError, spendSteps } from '../../../helm/model/fail
 import type { Span } from '../../../yaml/tree.ts'
 import { attempt } from '../../attempt.ts'
 import { callFunction, orUnknown } from './functions.ts'
-import { listUnknownParts } from './parts.ts'
+import { listUnknownSections } from './parts.ts'
 import { type Conditional, type Expression, type Loop, SPLAT_ITEM } from './syntax.ts'
 import { findConversion } from './unify.ts'
 import {
@@ -89,7 +89,7 @@ function joinParts(parts: HclList): HclValue {
   for (const { length } of texts) spendSteps(length / 8)
   const text = normalizeText(texts.join(''))
   if (!parts.some(isUnknown)) return text
-  return { ...deriveUnknown('template', parts), pattern: text, parts: parts.flatMap(listUnknownParts) }
+  return { ...deriveUnknown('template', parts), pattern: text, parts: parts.flatMap(listUnknownSections) }
 }
 
 function toMap(entries: readonly HclList[]): HclValue {

@@ -5,7 +5,7 @@ import { PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { deriveUnknown, type HclValue, isHclList, isHclMap, isUnknown, toText, type UnknownValue } from './values.ts'
 
 /** Returns one source for each placeholder in a value's text. */
-export function listUnknownParts(value: HclValue): readonly UnknownValue[] {
+export function listUnknownSections(value: HclValue): readonly UnknownValue[] {
   if (!isUnknown(value)) return []
   const count = toText(value).split(PLACEHOLDER).length - 1
   return value.parts?.length === count ? value.parts : Array.from({ length: count }, () => value)
@@ -24,7 +24,7 @@ export function addTags(value: HclValue, operation: string, sources: UnknownValu
   if (isHclList(value)) return value.map(item => addTags(item, operation, sources))
   if (isHclMap(value)) return new Map([...value].map(([key, item]) => [key, addTags(item, operation, sources)]))
   if (!isUnknown(value)) return value
-  const [text, parts] = [toText(value), listUnknownParts(value).values()]
+  const [text, parts] = [toText(value), listUnknownSections(value).values()]
   const pattern = text.replaceAll(PLACEHOLDER, (_, at: number) => {
     if (FIRST_TAG + sources.length > LAST_TAG) return PLACEHOLDER
     sources.push(deriveUnknown(operation, [parts.next().value ?? value, /["']/.test(text.charAt(at - 1))]))

@@ -1,7 +1,8 @@
 /** Compares two versions of a text line by line, as the page of a pull request does. */
 
 import { diffArrays } from 'diff'
-import { splitLines } from './lines.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { splitLines } from '../../yaml/lines.ts'
 
 export interface EditedLine {
   isRemoved: boolean
@@ -11,14 +12,11 @@ export interface EditedLine {
   text: string
 }
 
-/** Beyond this, the search takes seconds, and all lines that only one version has count as edited. */
-const MOST_EDITS = 2000
-
 const BLANK_OR_COMMENT = /^\s*(?:$|#|\/\/|---\s*$)/
 
 /** Lists the added and removed lines, without blank lines and comments. */
 export function listEditedLines(oldLines: readonly string[], newLines: readonly string[]): EditedLine[] {
-  const parts = diffArrays([...oldLines], [...newLines], { maxEditLength: MOST_EDITS })
+  const parts = diffArrays([...oldLines], [...newLines], { maxEditLength: INPUT_LIMITS.editedLines })
   if (!parts) return [...listOneSidedLines(oldLines, newLines, true), ...listOneSidedLines(newLines, oldLines, false)]
   const lines: EditedLine[] = []
   let [before, after] = [0, 0]
