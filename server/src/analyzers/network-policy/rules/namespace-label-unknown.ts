@@ -35,6 +35,7 @@ export default defineRule<PolicyContext>()({
       'A key that only looks like the label of Kubernetes, such as kubernetes.io/name, kubernetes.io/namespace or k8s.io/metadata.name, is a warning for every namespace. These prefixes are reserved for Kubernetes, which sets no such label.',
     exceptions: [
       'A Namespace in the checked files has the label with the selected value.',
+      'The key starts with kubernetes.io/ or k8s.io/, and a "kubectl label namespace" command in the checked files sets it.',
       'The key starts with kubernetes.io/ or k8s.io/, another Namespace in the checked files has that key, and the selected namespace is neither in the files nor created by Kubernetes.',
       "The key does not stand for the namespace's name, as with kubernetes.io/cluster-service, or its prefix has a subdomain, as with app.kubernetes.io/name.",
       'Whichrule does not know the namespace\'s labels, and matchLabels has other labels next to "name". Your platform probably sets all of these labels.',
