@@ -99,6 +99,12 @@ const withMessage = (text: string, message: string | undefined): string => (mess
 export const formatDoubtedSource = (title: string, { why, about, message }: Doubt, place?: string): string =>
   `${title}${place === undefined ? '' : ` at ${place}`} (${withMessage(REASONS[why].label(about), message)})`
 
+/** The reasons of many sources, without their details: "not downloaded, or invalid". */
+export function formatDoubtLabels(doubts: readonly Doubt[]): string {
+  const labels = doubts.map(({ why, about }) => REASONS[why].label(why === 'rejected' ? about : undefined))
+  return [...new Set(labels)].slice(0, 3).join(', or ')
+}
+
 /** "The chart is not downloaded", without a period. */
 export const formatDoubtSentence = ({ why, about, message }: Doubt): string =>
   withMessage(REASONS[why].sentence(about), message)
@@ -108,7 +114,9 @@ const TAKES_LIST: readonly DoubtReason[] = ['unknown-value', 'outside-files', 'n
 
 /** Says each reason once. */
 export function formatDoubtSentences(doubts: readonly Doubt[]): string[] {
-  const groups = groupBy(doubts, ({ why, about, message }) =>
+  const detailed = new Set(doubts.flatMap(({ why, about, message }) => ((about ?? message) ? why : [])))
+  const telling = doubts.filter(({ why, about, message }) => (about ?? message) || !detailed.has(why))
+  const groups = groupBy(telling, ({ why, about, message }) =>
     JSON.stringify([why, message, TAKES_LIST.includes(why) || about]),
   )
   return Array.from(groups.values(), alike => {

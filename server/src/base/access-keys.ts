@@ -8,10 +8,10 @@ const SIZE_OR_PLACE =
   /(?:^|\.)(?:resources\.(?:[\w-]+\.)?(?:requests|limits)\.(?:cpu|memory|storage|ephemeral-storage)$|image\.digest$|(?:nodeSelector|tolerations|affinity|podDisruptionBudget)(?:\.|$))/
 
 /** The keys below a nodeSelector are the labels of nodes, such as "role". */
-const withoutSizeOrPlace = (key: string): string => key.slice(0, SIZE_OR_PLACE.exec(key)?.index)
+const withoutNodeLabels = (key: string): string => key.replace(/\bnodeSelector\..*/s, '')
 
 export const hintsAtAccess = (key: string): boolean =>
-  ACCESS_WORD.test(withoutSizeOrPlace(key).replace(/(?:pull|restart|dns)Policy\b/gi, ''))
+  ACCESS_WORD.test(withoutNodeLabels(key).replace(/(?:pull|restart|dns|eviction)Policy\b/gi, ''))
 
 export const isSizeOrPlace = (key: string): boolean => SIZE_OR_PLACE.test(key) && !hintsAtAccess(key)
 

@@ -140,6 +140,10 @@ export interface Unknown {
   keys?: readonly string[] | undefined
   /** True if it also affects the templates that read no values, as a patch does, or a condition around the release. */
   affectsAllObjects?: boolean | undefined
+  /** The further files that the failed evaluation has read. A diff compares them too. */
+  otherFiles?: readonly ChartFile[] | undefined
+  /** True for an item of the plan's `unread` that is repeated in a release. */
+  isUnreadPart?: boolean | undefined
 }
 
 export type InstallerReader = (files: InstallerFiles) => InstallPlan[]

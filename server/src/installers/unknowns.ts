@@ -11,7 +11,11 @@ const joinTexts = (same: readonly Unknown[]): string => [...new Set(same.map(({ 
 export const distinctUnknowns = (unknowns: readonly Unknown[]): Unknown[] =>
   [
     ...groupBy(unknowns, ({ title, keys, affectsAllObjects }) => `${title}\n${keys}\n${affectsAllObjects}`).values(),
-  ].flatMap(same => (same[0] ? { ...same[0], text: joinTexts(same) } : []))
+  ].map(same => ({
+    ...same[0],
+    text: joinTexts(same),
+    otherFiles: [...new Set(same.flatMap(({ otherFiles = [] }) => otherFiles))],
+  }))
 
 /** Gives one item for each source, with all keys that it reaches. */
 export const groupBySource = (uses: readonly Unknown[]): Unknown[] =>

@@ -16,5 +16,5 @@ export const toUnreadRelease = (folder: string, file: ChartFile, unknown: readon
   name: undefined,
   namespace: undefined,
   values: [],
-  unknown,
+  unknown: unknown.map(part => ({ ...part, isUnreadPart: true })),
 })

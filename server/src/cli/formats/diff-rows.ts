@@ -91,8 +91,8 @@ const quote = (text: string): string => inlineCode(toPrintableLine(text)).replac
 /** Puts each word that is not plain into a code span, so that no name becomes a link, an image or a mention. */
 const quoteNames = (text: string): string =>
   toPrintableLine(text).replace(/\S+/g, word => {
-    const [, name = '', end = ''] = /^(.+?)([,.:;]?)$/.exec(word) ?? []
-    return /^(?:[A-Za-z]+(?:'s)?|\d{1,6}|→)$/.test(name) ? word : quote(name) + end
+    const [, name = '', end = ''] = /^(.*?)([,.:;]?)$/.exec(word) ?? []
+    return /^(?:[A-Za-z]+(?:'s)?|\d{1,6}|→|)$/.test(name) ? word : quote(name) + end
   })
 
 const TABLE_HEAD = ['| Review | Change | Why it is not compared |', '| --- | --- | --- |']

@@ -23,7 +23,12 @@ const DOCSTRING = /"""(?<=(?:^\s{0,999}|\b(?:def|class) .{0,300}:\r?\n[ \t]{1,99
 /** A call or an assignment inside a string. */
 const HAS_EFFECT = /\{[^{}]*[(=]|\$\(/
 
+/** A message then goes into a file, which can be one of values. */
+const REDIRECTION =
+  /redirect_std|\bas sys\.std|std(?:out|err)(?:\.write)? *=(?!=)(?<=[.$]\w+(?:\.write)? *=)|\bdup2\b|\breopen\b|\bset(?:Out|Output)\b/i
+
 export function withoutMessages(program: string, path: string): string {
+  if (REDIRECTION.test(program)) return program
   const remove = (text: string) => (HAS_EFFECT.test(text) ? text : '')
   const code = path.endsWith('.py') ? program.replace(DOCSTRING, '') : program
   return code.replace(MESSAGE, remove).replace(ERROR_TEXT, remove)

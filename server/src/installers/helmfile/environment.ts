@@ -44,7 +44,8 @@ const join = (evaluations: readonly Evaluation[]): Evaluation => ({
 
 /** Each chart that the texts name gets a release with unknown values, so that its defaults are not taken as the truth. */
 function toUnread(loader: Loader, file: ChartFile, unread: Unknown[]): Evaluation {
-  const folders = new Set(unread.flatMap(({ text }) => findNamedCharts(loader, text)))
+  const texts = unread.flatMap(({ text, otherFiles = [] }) => [text, ...otherFiles.map(input => input.text())])
+  const folders = new Set(texts.flatMap(text => findNamedCharts(loader, text)))
   const releases = [...folders].map(folder => ({
     release: toUnreadRelease(folder, file, unread),
     sources: [],
@@ -53,21 +54,10 @@ function toUnread(loader: Loader, file: ChartFile, unread: Unknown[]): Evaluatio
   return { releases, unread }
 }
 
-/** Each file has its own item, so that a diff names the one that changed. The file with the error comes first. */
 function toFailure(loader: Loader, file: ChartFile, error: RenderError, inputs: Iterable<ChartFile>): Evaluation {
   const broken = error.origin?.file ?? file
-  const others = [...new Set([file, ...inputs])].filter(input => input !== broken)
-  const unread = [
-    describeBrokenFile(broken, error),
-    ...others.map(
-      (input): Unknown => ({
-        title: input.path,
-        origin: { file: input, start: 0, end: 0 },
-        why: 'not-evaluated',
-        text: input.text(),
-      }),
-    ),
-  ]
+  const otherFiles = [...new Set([file, ...inputs])].filter(input => input !== broken)
+  const unread = [{ ...describeBrokenFile(broken, error), otherFiles }]
   return { ...toUnread({ ...loader, folder: folderOf(file.path) }, file, unread), isAborted: isAbort(error) }
 }
 

@@ -124,9 +124,11 @@ function execute(caller: Run, template: Template, dot: Result): Traced {
     const definition = tables.find(table => Object.hasOwn(table, name))?.[name]
     return definition && !/^(?:\.|peek|if|and|range)$/.test(name) ? withSources(name, definition) : definition
   })
-  const functions = { get: (prefixed: string) => findFunction(prefixed.slice(FUNCTION_PREFIX.length)) }
-  return executeTemplate(template, dot, { find, functions, depth: 0 })
+  const functions = { get: (prefixed: string) => findFunction(withoutPrefix(prefixed)) }
+  return executeTemplate(template, dot, { find, functions, hideValues: withoutPrefix, depth: 0 })
 }
+
+const withoutPrefix = (name: string): string => name.replace(FUNCTION_PREFIX, '')
 
 /** The template gets a copy of the data, because it can change maps, and parsed files are shared. */
 export const renderTemplate = (scope: Scope, template: CompiledTemplate, data: Dict): Traced =>

@@ -24,10 +24,12 @@ function isPassiveObject(object: Value): boolean {
   return kind === 'ConfigMap' && typeof name === 'string' && !canBecomeText(name, 'aws-auth')
 }
 
+/** A token of a service account or of a new node, or a cluster or repository of Argo CD. */
+const ACTIVE_SECRET = /service-account-token|bootstrap\.kubernetes\.io|argoproj\.io\/secret-type/
+
 export function isPassiveManifest(manifest: InstalledManifest): boolean {
   const text = textOf(manifest)
-  // Such Secrets are a service account's token, or a cluster or repository of Argo CD.
-  if (!/Secret|ConfigMap/.test(text) || /service-account-token|argoproj\.io\/secret-type/.test(text)) return false
+  if (!/Secret|ConfigMap/.test(text) || ACTIVE_SECRET.test(text)) return false
   const objects = attempt(() => [...readYamlValues(text, NOWHERE)])
   return !(objects instanceof RenderError) && objects.length > 0 && objects.every(isPassiveObject)
 }

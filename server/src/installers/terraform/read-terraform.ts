@@ -97,9 +97,11 @@ const nameModule = ({ folder }: Module): string => folder.replace(/.*(?=\bmodule
 
 function listCircumstances(root: Root, { name, callers }: Environment, alias: string): string[] {
   return [
-    ...(isReusable(root) ? [`whether a module calls ${nameModule(root.module)}`] : []),
+    ...(isReusable(root) ? [`${nameModule(root.module)} as a module that nothing calls`] : []),
     ...(alias === '' ? [] : [`the cluster of the provider alias ${alias}`]),
-    ...new Set(callers.map(({ path }) => `whether ${fileNameOfPath(path)} passes the variables of ${name}`)),
+    ...new Set(
+      callers.map(({ path }) => `the command in ${fileNameOfPath(path)} that passes the variables of ${name}`),
+    ),
   ]
 }
 

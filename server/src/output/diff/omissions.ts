@@ -17,10 +17,9 @@ export const BROKEN_TITLE = 'Broken by the change'
 export function draftOmissionBlocks(items: readonly NotCompared[]): DraftBlock[] {
   const sorted = items.toSorted((a, b) => Number(b.isError === true) - Number(a.isError === true))
   return [...groupBy(sorted, ({ isError, why }) => `${isError} ${why}`).values()].flatMap(ofReason => {
-    const blocks = Array.from(groupByFile(ofReason), toBlock)
     const advice = adviseOnDoubt(ofReason[0].why)
-    return [...groupBy(blocks, ({ doubt }) => doubt).values()].flatMap((alike, i) =>
-      alike.map(block => (i === 0 && advice ? { ...block, doubt: `${block.doubt} ${advice}` } : block)),
+    return [...groupBy(groupByFile(ofReason), ofFile => toBlock(ofFile).doubt).values()].flatMap((alike, i) =>
+      alike.map(ofFile => toBlock(ofFile, i === 0 ? advice : undefined)),
     )
   })
 }
@@ -43,7 +42,7 @@ function listTargets(items: readonly NotCompared[]): string[] {
   return [...targets].filter(target => !targets.has(target.replace(/[+:][^+:]*$/, '')) || !/[+:]/.test(target))
 }
 
-function toBlock(items: readonly [NotCompared, ...NotCompared[]]): DraftBlock {
+function toBlock(items: readonly [NotCompared, ...NotCompared[]], advice?: string): DraftBlock {
   const [{ isError }] = items
   const targets = listTargets(items)
   const namesTargets = groupByChange(items).some(ofChange => listTargets(ofChange).length > 1)
@@ -55,7 +54,7 @@ function toBlock(items: readonly [NotCompared, ...NotCompared[]]): DraftBlock {
     lines: groupByChange(items)
       .map(toLine)
       .sort((a, b) => lineOf(a) - lineOf(b)),
-    doubt: [...describeDoubts(items), ...affects].join(' '),
+    doubt: [...describeDoubts(items), ...(advice ? [advice] : []), ...affects].join(' '),
   }
 }
 

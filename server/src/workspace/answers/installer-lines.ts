@@ -23,7 +23,8 @@ export function listInstallerLines(
 ): InstalledBy[] {
   const lines = [...groupBy([...deciding, ...others], installedChartOf)].flatMap(
     ([installed, objects]): InstalledBy | [] => {
-      if (!installed?.installer) return []
+      // An installer that cannot be evaluated has no line for the chart.
+      if (!installed?.installer?.origin.end) return []
       const { origin } = installed.installer
       const [key, ...otherKeys] = listDecidingKeys(
         installed,

@@ -1,7 +1,7 @@
 /** Words the sources that an answer or a list depends on, and that were not read. */
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
-import { formatDoubtedSource } from '../../api/doubt.ts'
+import { formatDoubtLabels } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
@@ -52,13 +52,10 @@ export function joinUnreadSources(conditions: readonly Condition[], snapshot: Sn
 
 /** "9 sources at apps/a.yaml:6, apps/b.yaml:6 and 7 more (not downloaded)" */
 function countSources(gaps: readonly Gap[], snapshot: Snapshot): string {
-  const [why = 'skipped', ...otherReasons] = new Set(gaps.map(gap => doubtOfGap(gap).why))
   const places = gaps.slice(0, 2).flatMap(gap => formatGapPlace(gap, snapshot) ?? [])
-  return formatDoubtedSource(
-    formatQuantity(gaps.length, 'source'),
-    { why: otherReasons.length > 0 || why === 'rejected' ? 'skipped' : why },
-    places.length > 0 ? fitList([...new Set(places)], gaps.length - places.length + new Set(places).size) : undefined,
-  )
+  const shown = new Set(places)
+  const at = shown.size > 0 ? ` at ${fitList([...shown], gaps.length - places.length + shown.size)}` : ''
+  return `${formatQuantity(gaps.length, 'source')}${at} (${formatDoubtLabels(gaps.map(doubtOfGap))})`
 }
 
 /** Lists the first text, and as many others as fit. */

@@ -2,7 +2,8 @@
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Doubt } from '../../api/doubt.ts'
-import type { GapInput } from '../../cluster/gap.ts'
+import { listAnd, NAMES_LIMIT, shortenList } from '../../base/wording.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { buildCallGraph, type CallGraph, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import type { ChartFile, Origin, ValuesLayer } from '../../helm/model/types.ts'
@@ -13,7 +14,13 @@ import { parseDocument } from '../../yaml/parse/parse-document.ts'
 import { atEntry } from '../../yaml/path.ts'
 import { elidePlaceholders } from '../../yaml/placeholder.ts'
 import { formatFolderTitle } from '../files/paths.ts'
-import { findChangedInputKeys, groupInputsByKey, inputsOfValues, listUnknownKeys } from '../targets/gap-inputs.ts'
+import {
+  fileInput,
+  findChangedInputKeys,
+  groupInputsByKey,
+  inputsOfValues,
+  listUnknownKeys,
+} from '../targets/gap-inputs.ts'
 import { listAccessReaders } from './policy-lines.ts'
 import { findFileKinds, listWrittenKinds } from './template-kinds.ts'
 import type { UnknownValues } from './unknown-values.ts'
@@ -22,7 +29,7 @@ type ReleaseValues = Pick<InstalledRelease, 'values' | 'unknown'> & Partial<Inst
 
 const KIND_FAMILIES = [ROLES_AND_BINDINGS, NETWORK_POLICY_KINDS, ['CSIDriver']]
 
-/** `place` is the file that installs the chart. A placeholder that is only printed needs no gap, because its object shows it. */
+/** `place` is the file that installs the chart. */
 export function findDecidingValues(
   chart: Chart,
   { values, unknown, origin, placeholderSources = [] }: ReleaseValues,
@@ -39,19 +46,43 @@ export function findDecidingValues(
       ...(source.keys ? listKinds(listAccessReaders(source.keys, graph), graph) : listKindsThatReadValues(graph)),
       ...(source.affectsAllObjects ? listAllKinds(chart) : []),
     ],
+    // A diff then lists the change once, for the plan and for all of its releases.
+    ownFields: source.isUnreadPart ? describeUnreadPart(source) : undefined,
   }))
-  const ofPlaceholders = placeholderKeys.map(key => {
-    const source = placeholderSources.find(({ keys, why }) => why !== undefined && (keys?.includes(key) ?? true))
+  const ofPlaceholders = placeholderKeys.flatMap((key): UnknownValues | [] => {
+    const sources = placeholderSources.filter(({ keys }) => keys?.includes(key) ?? true)
+    const broken = sources.find(({ why }) => why !== undefined)
+    const readers = listAccessReaders([key], graph)
+    const kinds = listKinds(readers.filter(isMoreThanPrinted), graph)
+    if (kinds.length === 0 && (readers.length === 0 || sources.length === 0)) return []
     return {
       title: `the unknown ${key} in ${place}`,
-      doubt: doubtOfUnknown(source ?? { title: `the value of ${key}` }),
-      origin: source?.origin ?? findOriginOfKey(key, values) ?? origin,
-      kinds: listKinds(listAccessReaders([key], graph).filter(isMoreThanPrinted), graph),
+      doubt: doubtOfUnknown(broken ?? { title: `the value of ${key}` }),
+      origin: broken?.origin ?? findOriginOfKey(key, values) ?? origin,
+      kinds,
+      ownFields: kinds.length === 0 && !broken ? describePrintedValue(sources) : undefined,
     }
   })
   // A source that changes no policy still excuses a template that fails without it.
-  return [...ofSources, ...ofPlaceholders.filter(({ kinds }) => kinds.length > 0)]
+  return [...ofSources, ...ofPlaceholders]
 }
+
+/** A placeholder that a policy only prints hides no object and excuses no failure. But a diff must compare its expression. */
+const describePrintedValue = (sources: readonly Unknown[]): Partial<Gap> => ({
+  cause: { type: 'unsupported' },
+  isPrinted: true,
+  inputs: inputsOfPlaceholders(sources),
+})
+
+/** Names a part of an installer that was not evaluated, and gives what a diff compares of it. */
+export const describeUnreadPart = (part: Unknown): Pick<Gap, 'subject' | 'inputs' | 'isUnreadPart'> => ({
+  subject: nameUnknown(part.title),
+  isUnreadPart: true,
+  inputs: [
+    ...inputsOfUnknown([part]).map(input => ({ ...input, title: '' })),
+    ...(part.otherFiles ?? []).map(file => ({ ...fileInput(file.path, file.path, file.text()), title: 'an input' })),
+  ],
+})
 
 /** Next to an unknown value, a diff must watch the known values that policies read, because these may be off without it. */
 export function inputsOfDecidingValues(
@@ -62,7 +93,10 @@ export function inputsOfDecidingValues(
   const inputs = inputsOfValues(values)
   const topKeys = new Set(findChangedInputKeys([], inputs).map(key => key.replace(/\..*/, '')))
   const only = [...topKeys].filter(key => listAccessReaders([key], graph).length > 0)
-  return [...inputsOfUnknown(unknown), ...inputs.map(input => ({ ...input, only }))]
+  return [
+    ...inputsOfUnknown(unknown.filter(({ isUnreadPart }) => !isUnreadPart)),
+    ...inputs.map(input => ({ ...input, only })),
+  ]
 }
 
 export const inputsOfUnknown = (unknown: readonly Unknown[]): GapInput[] =>
@@ -74,6 +108,12 @@ export const inputsOfUnknown = (unknown: readonly Unknown[]): GapInput[] =>
     path: origin?.file.path,
     offset: origin?.start,
   }))
+
+/** The edit can be in a constant next to the variable, so the keys say more than the variable's name. */
+export const inputsOfPlaceholders = (sources: readonly Unknown[]): GapInput[] =>
+  inputsOfUnknown(sources).map(input =>
+    input.keys?.length ? { ...input, title: `the source of ${listAnd(shortenList(input.keys, NAMES_LIMIT))}` } : input,
+  )
 
 /** The title of a file is its path, which is absolute in the editor. */
 export const nameUnknown = (name: string): string =>

@@ -17,6 +17,8 @@ export interface UnknownValues {
   kinds?: readonly string[] | undefined
   /** Its entry of `assumeEmpty`. A missing file has none. */
   name?: string | undefined
+  /** The fields in which its gap differs from the other ones of the release. */
+  ownFields?: Partial<Gap> | undefined
 }
 
 export interface UnknownValuesOfRelease {
@@ -46,7 +48,7 @@ export function withUnknownValues<T extends Build>(build: T, release: UnknownVal
 }
 
 const toValuesGap = (
-  { title, kinds, name, doubt, origin }: UnknownValues,
+  { title, kinds, name, doubt, origin, ownFields }: UnknownValues,
   first: UnknownValues,
   release: UnknownValuesOfRelease,
 ): Gap => ({
@@ -63,4 +65,5 @@ const toValuesGap = (
       : { ...scopeOfDestination(release.namespace), ...(kinds && { kinds }) },
   inputs: release.unknownInputs,
   ...(kinds?.length === 0 && { isOnlyForDiff: true }),
+  ...ownFields,
 })

@@ -83,7 +83,7 @@ const describeReleaseObject = (object: KubernetesObject) => ({
 const readTargetNamespace = (object: KubernetesObject): string =>
   readSpec(object).text('targetNamespace') || readObjectName(object).namespace
 
-const listValuesSources = (object: KubernetesObject): string[] =>
+export const listValuesSources = (object: KubernetesObject): string[] =>
   readSpec(object)
     .structs('valuesFrom')
     .map(item => formatValuesSourceTitle(item, object))

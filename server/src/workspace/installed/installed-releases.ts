@@ -10,8 +10,10 @@ import type { ChartReference, InstalledRelease, InstallPlan, Unknown } from '../
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
 import {
+  describeUnreadPart,
   findDecidingValues,
   inputsOfDecidingValues,
+  inputsOfPlaceholders,
   inputsOfUnknown,
   keepDecidingSources,
   nameUnknown,
@@ -65,7 +67,7 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
         unknownInputs: [
           ...inputsOfDecidingValues(chart, release),
           ...inputsOfCalls(release, plan),
-          ...inputsOfUnknown(keepDecidingSources(chart, release.placeholderSources ?? [])),
+          ...inputsOfPlaceholders(keepDecidingSources(chart, release.placeholderSources ?? [])),
         ],
       }
     },
@@ -247,7 +249,8 @@ function toChartGaps({ release, key }: ResolvedRelease, { project, adopted, plan
       scope: adopted.has(`${namespace}/${key}`) ? { ...IN_TARGET, kinds: [] } : scope,
       inputs: [
         ...inputs,
-        ...inputsOfUnknown([...unknown, ...placeholderSources.filter(({ keys }) => !keys?.every(isSizeOrPlace))]),
+        ...inputsOfUnknown(unknown),
+        ...inputsOfPlaceholders(placeholderSources.filter(({ keys }) => !keys?.every(isSizeOrPlace))),
         ...inputsOfValues(values),
         ...inputsOfCalls(release, plan),
       ],
@@ -291,12 +294,11 @@ const toGapForDiff = (circumstance: Circumstance): Gap => ({
 const toUnreadGap = (part: Unknown, { file }: InstallPlan): Gap => ({
   id: `unread ${part.title}`,
   title: part.affectsAllObjects ? nameUnknown(part.title) : `the releases of ${nameUnknown(part.title)}`,
-  subject: nameUnknown(part.title),
+  ...describeUnreadPart(part),
   why: part.why ?? 'not-evaluated',
   message: part.message,
   origin: part.origin ?? { file, start: 0, end: 0 },
   isForAnyRow: part.affectsAllObjects,
   cause: { type: 'unsupported' },
   scope: IN_ALL_NAMESPACES,
-  inputs: inputsOfUnknown([part]).map(input => ({ ...input, title: '' })),
 })

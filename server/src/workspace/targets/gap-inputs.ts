@@ -97,6 +97,9 @@ export function groupInputsByKey(inputs: readonly GapInput[]): Map<string, GapIn
   )
 }
 
+export const hasOnlyEmptyMaps = (key: string, inputs: readonly GapInput[]): boolean =>
+  (collectValuesByPath(inputs).get(key) ?? []).every(value => typeof value === 'object' && value.type === 'mapping')
+
 /** The keys whose last value is a placeholder, or a list with one. */
 export function listUnknownKeys(inputs: readonly GapInput[]): string[] {
   const isUnknown = (value: Node | string) =>

@@ -7,7 +7,13 @@ import type { Version, Versions } from '../../../objects/changes.ts'
 import { mapVersions, VERSIONS } from '../../../objects/changes.ts'
 import { lineOfOrigin } from '../../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
-import { findChangedInputKeys, groupInputsByKey, VERSION } from '../../../workspace/targets/gap-inputs.ts'
+import {
+  findChangedInputKeys,
+  groupInputsByKey,
+  hasOnlyEmptyMaps,
+  VERSION,
+} from '../../../workspace/targets/gap-inputs.ts'
+import { elidePlaceholders } from '../../../yaml/placeholder.ts'
 import type { LineHint } from './changed-line.ts'
 
 /** One key or other input that differs. */
@@ -27,9 +33,7 @@ export function listChangedInputs(
 ): ChangedInput[] {
   const allKeys = findChangedInputKeys(inputs.before, inputs.after)
   if (allKeys.length === 0) return []
-  // An empty map that gets a key, or loses its last one, is no change of its own.
-  const parents = new Set(allKeys.flatMap(key => Array.from(key.matchAll(/\./g), ({ index }) => key.slice(0, index))))
-  const keys = allKeys.filter(key => !parents.has(key) && !(isChart && isSizeOrPlace(key)))
+  const keys = dropEvidentKeys(allKeys, isChart, [...inputs.before, ...inputs.after])
   const byKey = mapVersions(version => groupInputsByKey(inputs[version]))
   // A key that is new or gone also brings or takes the source of its placeholder.
   const isNamedByKeys = (key: string) =>
@@ -61,6 +65,17 @@ export function listChangedInputs(
   return changes.toSorted((a, b) => Number('version' in b.change) - Number('version' in a.change))
 }
 
+const listParents = (keys: readonly string[]) =>
+  new Set(keys.flatMap(key => Array.from(key.matchAll(/\./g), ({ index }) => key.slice(0, index))))
+
+/** A map that gets its first key is no change of its own. But "agent: null" turns off what the defaults have below it. */
+function dropEvidentKeys(allKeys: readonly string[], isChart: boolean, inputs: readonly GapInput[]): string[] {
+  const keys = allKeys.filter(key => !(isChart && isSizeOrPlace(key)))
+  const [namedParents, allParents] = [listParents(keys), listParents(allKeys)]
+  const isEmpty = (key: string) => /\b(?:resources|requests|limits)$/.test(key) || hasOnlyEmptyMaps(key, inputs)
+  return keys.filter(key => !namedParents.has(key) && !(allParents.has(key) && isEmpty(key)))
+}
+
 function toHint({ path, offset }: GapInput, version: Version, snapshots: Versions<Snapshot>): LineHint[] {
   const file = path === undefined ? undefined : snapshots[version].project().fileAt(path)
   if (!file) return []
@@ -71,7 +86,9 @@ const isVersion = (input: GapInput): input is GapInput & { text: string } =>
   input.name === VERSION && 'text' in input && !input.title
 
 export function formatVersions(inputs: readonly GapInput[]): string {
-  const versions = inputs.filter(isVersion).map(({ text }) => text.replace(/^(sha256:.{12}).*/, '$1') || 'newest')
+  const versions = inputs
+    .filter(isVersion)
+    .map(({ text }) => elidePlaceholders(text.replace(/^(sha256:.{12}).*/, '$1')) || 'unpinned')
   return [...new Set(versions)].join(' and ')
 }
 

@@ -4,13 +4,21 @@ import { joinChanges } from '../../../api/uncompared-change.ts'
 import { isKustomization } from '../../../base/file-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { Gap } from '../../../cluster/gap.ts'
-import { describeGap, doubtOfGap, failedTemplateOf, isBuildError, needsValues } from '../../../cluster/gap.ts'
+import {
+  describeGap,
+  destinationOf,
+  doubtOfGap,
+  failedTemplateOf,
+  isBuildError,
+  needsValues,
+} from '../../../cluster/gap.ts'
 import type { ObjectChanges, Version, Versions } from '../../../objects/changes.ts'
 import { mapVersions, otherVersion, VERSIONS } from '../../../objects/changes.ts'
-import { locateGap } from '../../../workspace/snapshot/gap-places.ts'
+import { formatGapPlace, locateGap } from '../../../workspace/snapshot/gap-places.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
 import { VERSION } from '../../../workspace/targets/gap-inputs.ts'
 import { listReleases } from '../../../workspace/targets/resource.ts'
+import { elidePlaceholders } from '../../../yaml/placeholder.ts'
 import { isFileUnchanged } from '../inputs/changed-files.ts'
 import type { Comparison } from '../inputs/comparison.ts'
 import { formatVersions, listAccessKeys, listChangedInputs } from './changed-inputs.ts'
@@ -36,10 +44,10 @@ export function describeEditedGap(gap: Gap, version: Version, { snapshots, compa
   const isInTemplate =
     isEdited && template !== undefined && snapshots[version].project().fileAt(place.path)?.text() === template
   const owners = comparison[version].filter(({ gaps }) => gaps.some(({ id }) => id === gap.id))
-  const subject = gap.cause.type === 'values' ? gap.title : (gap.subject ?? gap.title)
+  const subject = gap.cause.type === 'values' && !gap.isUnreadPart ? gap.title : (gap.subject ?? gap.title)
   return {
     ...doubtOfGap(gap),
-    about: doubtOfGap(gap).about ?? nameUnreadPart(gap),
+    about: nameUnreadPart(gap, snapshots[version]),
     reason: describeGap(gap),
     change: isInTemplate
       ? { action: actionOnFile(place.path, snapshots), subject: describeTemplate(template) ?? subject }
@@ -49,13 +57,16 @@ export function describeEditedGap(gap: Gap, version: Version, { snapshots, compa
   }
 }
 
-/** In a sentence of its own, "it" could also mean the changed file. */
-function nameUnreadPart(gap: Gap): string | undefined {
+/** In a sentence of its own, "it" could also mean the changed file. An error can be far from the changed line. */
+function nameUnreadPart(gap: Gap, snapshot: Snapshot): string | undefined {
+  const { why, about, message } = doubtOfGap(gap)
+  const hasError = why === 'invalid' || (gap.isUnreadPart && message !== undefined)
+  if (hasError && gap.origin) return formatGapPlace(gap, snapshot)
+  if (gap.isUnreadPart) return gap.subject
+  if (about !== undefined) return about
   if (gap.isChart) return 'the chart'
   if (gap.cause.type === 'remote') return 'the source'
-  return doubtOfGap(gap).why === 'not-evaluated' && gap.subject !== undefined && gap.title !== gap.subject
-    ? gap.title
-    : undefined
+  return why === 'not-evaluated' && gap.subject !== undefined && gap.title !== gap.subject ? gap.title : undefined
 }
 
 /** Only one version has the gap. Its source can be in both, as when a template starts to fail. */
@@ -70,6 +81,13 @@ export function describeAddedOrRemovedGap(gap: Gap, version: Version, context: C
     const hints = oldPath === undefined ? edited.hints : [{ path: oldPath, version: 'before' } as const]
     return { ...edited, hints, change: { action: oldPath === undefined ? 'adds' : 'removes', subject } }
   }
+  const path = gap.origin?.file.path
+  if (gap.isUnreadPart && path?.endsWith(subject))
+    return {
+      ...edited,
+      isInBaseline: version === 'before',
+      change: { action: actionOnFile(path, context.snapshots), subject },
+    }
   if (!isSourceOneSided(gap, version, context)) {
     const isInBaseline = version === 'before' && edited.change.action !== 'removes'
     return { ...edited, isInBaseline }
@@ -79,13 +97,17 @@ export function describeAddedOrRemovedGap(gap: Gap, version: Version, context: C
 
 function describeOneSidedSource(gap: Gap, version: Version, context: Context): GapOmission {
   const { inputs = [], subject = gap.title } = gap
-  const versions = gap.isChart ? formatVersions(inputs) : ''
+  const versions = gap.isChart ? formatVersions(inputs.filter(input => 'text' in input && /\w/.test(input.text))) : ''
+  const hasMoved =
+    gap.isChart &&
+    context.comparison[otherVersion(version)].some(({ gaps }) => gaps.some(otherGap => otherGap.subject === subject))
+  const namespace = hasMoved ? destinationOf(gap) : undefined
   const setKeys = gap.isChart && version === 'after' ? listAccessKeys(inputs) : []
   return {
     ...describeEditedGap(gap, version, context),
     change: {
       action: actionOnVersion(version),
-      subject,
+      subject: namespace ? `${subject} in namespace ${elidePlaceholders(namespace)}` : subject,
       ...(versions !== '' && { version: { [version]: versions } }),
       ...(setKeys.length > 0 && { setKeys }),
     },

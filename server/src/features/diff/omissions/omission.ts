@@ -29,11 +29,13 @@ export interface Omission extends Doubt, Partial<LineSearch>, Pick<NotCompared, 
 
 /** Without `snapshots`, the item has no line to review. */
 export function toNotCompared(omission: Omission, snapshots: Versions<Snapshot> | undefined): NotCompared {
-  const { target, change, why, about, message, location, dependency } = omission
+  const { target, why, about, message, location, dependency } = omission
   const changedLine = omission.changedLine ?? (snapshots && locateOmission(omission, snapshots))
+  const isOwnFile = `/${changedLine?.uri}`.endsWith(`/${omission.change.subject}`)
+  const change = isOwnFile ? { ...omission.change, subject: THIS_FILE } : omission.change
   return {
     target,
-    reason: omission.reason ?? formatDoubtedSource(change.subject, omission),
+    reason: omission.reason ?? formatDoubtedSource(omission.change.subject, omission),
     change,
     why,
     ...(about !== undefined && { about }),
@@ -41,7 +43,7 @@ export function toNotCompared(omission: Omission, snapshots: Versions<Snapshot> 
     ...(changedLine && { changedLine }),
     ...(location && { location }),
     ...(dependency !== undefined && { dependency }),
-    sharedCause: { id: formatDoubtSentence(omission), name: change.subject },
+    sharedCause: { id: formatDoubtSentence(omission), name: omission.change.subject },
     ...(omission.isInBaseline && { isInBaseline: true }),
     ...(omission.isError && { isError: true }),
     ...(omission.needsDownload && { needsDownload: true }),
@@ -107,3 +109,5 @@ export function fromDraft(
 ): Omit<Omission, 'target'> {
   return { ...doubt, change: { action: action ?? actionOnObject(cause, changes), subject }, location: locate(cause) }
 }
+
+export const THIS_FILE = 'this file'
