@@ -110,7 +110,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   [
     'a submodule that is not checked out',
     'link() { git update-index --add --cacheinfo 160000,$(git rev-parse HEAD),lib; }; mkdir lib; link; git commit -qm lib; link; whichrule diff',
-    /\? lib, which is a submodule/,
+    /\? lib {2}changes .*\n.*it is a submodule that is not checked out/,
   ],
   [
     'a commit with a folder named ".."',
@@ -119,11 +119,15 @@ const changes: [name: string, script: string, output: RegExp][] = [
     SAME,
   ],
   ['an unchanged large file', 'head -c 60000000 /dev/zero > big.json; commit; whichrule diff', SAME],
-  ['a new large file', 'head -c 60000000 /dev/zero > big.json; whichrule diff', /\? big\.json \(.*\n.*\n\n1 change/],
+  [
+    'a new large file',
+    'head -c 60000000 /dev/zero > big.json; whichrule diff',
+    /\? big\.json\b.*\n.*larger than.*\n\n1 change/,
+  ],
   [
     'a changed large file',
     'head -c 60000000 /dev/zero > big.json; commit; echo >> big.json; whichrule diff',
-    /\? big\.json, which is too large/,
+    /\? big\.json\b.*\n.*(?:too large|larger than)/,
   ],
   ['a missing blob of an unchanged file', 'lose app/a.yaml; whichrule diff', SAME],
   ['a missing blob that cannot matter', 'put main.go x; commit; lose main.go; whichrule diff', SAME],

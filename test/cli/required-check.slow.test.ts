@@ -188,7 +188,7 @@ const STATES: [name: string, script: string, status: number, output: RegExp][] =
     echo 'resources: []' > prod/kustomization.yaml; commit; echo 'resources: [../base]' > prod/kustomization.yaml; commit
     git sparse-checkout set prod; whichrule diff HEAD~ prod --fail-on danger`,
     0,
-    /Changed, but not compared/,
+    /Not certain.*\n\? prod\/kustomization\.yaml:1 .*base.*1 change not compared/s,
   ],
   [
     "GitLab's job, after a configured chart was moved",
@@ -203,13 +203,13 @@ const STATES: [name: string, script: string, status: number, output: RegExp][] =
     'a submodule without its earlier commit',
     'submodule secrets; shallowSubmodule; gate',
     0,
-    /lib, which is a submodule whose earlier commit is not fetched/,
+    /\? lib {2}.*\n.*it is a submodule whose earlier commit is not fetched/,
   ],
   [
     'a submodule that is checked out at its earlier commit',
     'submodule secrets; git -C lib checkout -q HEAD~2; whichrule diff main... --fail-on possible-danger',
     1,
-    /lib, which is a submodule that is checked out at another commit/,
+    /\? lib {2}.*\n.*it is a submodule that is checked out at another commit/,
   ],
   [
     'check, in a submodule without its earlier commit',

@@ -51,7 +51,10 @@ test('the server reads no path that leaves the repository', async () => {
   ]
   for (const answer of answers) {
     assert.doesNotMatch(answer, /canary/)
-    assert.match(answer, /(?:kubeconfig|values\.yaml) \(it is (?:a link to a place )?outside the repository\)/)
+    assert.match(
+      answer,
+      /(?:kubeconfig|values\.yaml) \(not read: it is (?:a link to a place )?outside the repository\)/,
+    )
   }
 })
 

@@ -70,7 +70,11 @@ it('A change of template code or of a further policy is shown', () => {
     [template('a'), template('b')],
     [second('Metadata'), second('None')],
   ] as const) {
-    assert.match(compared(old, now).join(), now.includes('---') ? /not logged \(rule 1\) now/ : /not compared/, now)
+    assert.match(
+      compared(old, now).join(),
+      now.includes('---') ? /not logged \(rule 1\) now/ : /\? changes an audit policy \| .*template code/,
+      now,
+    )
     assert.deepEqual(compared(now, now), [], now)
   }
 })

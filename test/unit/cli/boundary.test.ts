@@ -71,7 +71,7 @@ describe.each([true, false])(
       const { stdout, stderr } = await runIn(createRepository(attack, hasGit), args)
       assert.doesNotMatch(stdout + stderr, /CANARY/)
       assert.match(stderr, /was skipped: it is (?:a link to a place )?outside the (?:repository|folder)/)
-      assert.match(stdout, /"gaps":\s*\[[^\]]*(?:\(it is [^)]*\)|is not in these files)/)
+      assert.match(stdout, /"gaps":\s*\[[^\]]*(?:\(not read: it is [^)]*\)|not in these files)/)
     })
   },
 )

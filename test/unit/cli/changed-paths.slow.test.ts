@@ -127,7 +127,7 @@ test.each(Object.entries(rows))('%s', async (_, { files, script, listed = [] }) 
   assert.notEqual(stdout, '', stderr)
   const diff: Diff = JSON.parse(stdout)
   assert.deepEqual(
-    diff.notCompared.map(({ reason }) => reason.split(',')[0]),
+    diff.notCompared.map(({ reason }) => reason.split(' (')[0]),
     listed,
     stdout,
   )

@@ -72,7 +72,10 @@ test('a template that is named alone is rendered with its chart, and nothing is 
   }
   const own = await runWith(files, 'check shop/templates/own.yaml')
   assert.deepEqual([placesIn(own), own.stderr], [['shop/templates/own.yaml:6'], ''])
-  assert.match((await runWith(files, 'check shop/templates/failing.yaml')).stderr, /templates\/failing\.yaml:1: .*no/)
+  assert.match(
+    (await runWith(files, 'check shop/templates/failing.yaml')).stderr,
+    /templates\/failing\.yaml:1 \(not set: no\)/,
+  )
 })
 
 for (const repository of ['file://../common', 'oci://registry.example']) {

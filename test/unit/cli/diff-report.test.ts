@@ -42,10 +42,24 @@ const times = <T>(length: number, create: (i: number) => T): T[] => Array.from({
 const DANGER = gain('secrets', { danger: 'read Secrets' })
 const WHAT_IF = { ...DANGER, onlyWith: 'vault.enabled=true' }
 const UNKNOWN = gain('nodes', { danger: 'do anything', isDangerUnknown: true, location: at(200) })
-const REMOTE: NotCompared = { target: '', reason: 'the chart tug', needsDownload: true }
-const UNREACHED: NotCompared = { target: '', reason: 'a disabled line' }
-const NO_EFFECT: NotCompared = { target: '', reason: 'Role shop/reader', location: at(0), showsNoEffect: true }
-const INVALID: NotCompared = { target: '', reason: 'a broken file', isError: true }
+const omission = (subject: string, more: Partial<NotCompared> = {}): NotCompared => ({
+  target: '',
+  reason: subject,
+  why: 'not-evaluated',
+  change: { action: 'changes', subject },
+  ...more,
+})
+const lineIn = (uri: string, line = 0) => ({ changedLine: { uri, range: at(line).range } })
+
+const REMOTE = omission('the chart tug', { why: 'not-downloaded', needsDownload: true, ...lineIn('tug.yaml') })
+const UNREACHED = omission('a disabled line', { why: 'disabled' })
+const NO_EFFECT = omission('Role shop/reader', {
+  why: 'no-effect',
+  location: at(0),
+  showsNoEffect: true,
+  ...lineIn('rbac.yaml'),
+})
+const INVALID = omission('a broken file', { why: 'invalid-yaml', isError: true })
 
 function report(parts: Partial<Diff>, view: Partial<DiffView> = {}): string {
   const diff = diffOf(parts)
@@ -83,51 +97,58 @@ it.each<Partial<Diff>>([{ permissions: [WHAT_IF] }, { permissions: [UNKNOWN] }, 
 )
 
 it('prints the error of an unread source once', () => {
-  const error = 'a template that cannot be rendered (a.yaml:3: set the key)'
+  const error = 'a template at a.yaml:3 (cannot be rendered: set the key)'
+  const notCompared = [omission('a template', { reason: error, why: 'cannot-render', message: 'set the key' })]
   const permissions = times(3, i => gain(`things${i}`, { location: at(i), dependsOn: [error] }))
-  expect(report({ permissions, notCompared: [{ target: '', reason: error }] }).split('set the key')).toHaveLength(2)
+  expect(report({ permissions, notCompared }).split('set the key')).toHaveLength(2)
 })
 
 describe('the order of a report', () => {
   it.each<FailOn | undefined>(['danger', undefined])('is the same with --fail-on %s', failOn => {
     const parts = { permissions: [UNKNOWN, gain('pods'), DANGER], notCompared: [REMOTE, NO_EFFECT, INVALID] }
-    expect(report(parts, { failOn })).toMatch(/^Broken.*secrets.*pods.*Not certain.*nodes.*no effect.*the chart tug/s)
+    expect(report(parts, { failOn })).toMatch(/^Broken.*secrets.*pods.*Not certain.*nodes.*the chart tug.*no effect/s)
   })
 
-  it('has one entry for each cause that was not compared', () => {
-    const notCompared = times(150, i => ({
-      target: '',
-      reason: `${i}.yaml, which is ignored`,
-      sharedCause: { id: 'ignored', name: `${i}.yaml` },
-    }))
-    expect(report({ notCompared })).toMatch(
-      /\? 0\.yaml, which is ignored\n +same cause: 1\.yaml, .* and 137 more\n\n150 /,
-    )
+  it('has one entry for each file that was not compared, and says their reason once', () => {
+    const notCompared = times(150, i => omission('the file', { why: 'skipped', ...lineIn(`${i}.yaml`) }))
+    const text = report({ notCompared })
+    expect(text).toMatch(/\? 0\.yaml:1 {2}changes the file\n\? 1\.yaml:1 .*It is not read\.\n\nLeft out: .*\n\n150 /s)
+    expect(text.split('It is not read')).toHaveLength(2)
     expect(report({ notCompared }, { isVerbose: true })).toContain('149.yaml')
   })
 
   it.each(['text', 'markdown'] as const)('keeps the change before many different omissions in %s', format => {
-    const notCompared = times(150, i => ({ target: '', reason: `the chart c${i}` }))
+    const notCompared = times(150, i => omission(`the chart c${i}`, lineIn(`c${i}.yaml`)))
     const text = report({ permissions: [gain('pods')], notCompared }, { format })
-    expect(text).toMatch(/on pods.*Not certain.*the chart c0/s)
-    expect(text.includes('the chart c149')).toBe(format === 'markdown')
+    expect(text).toMatch(/on pods.*Not certain.*the chart `?c0/s)
+    expect(/the chart `?c149/.test(text)).toBe(format === 'markdown')
   })
 })
 
 describe('objects without a visible effect', () => {
-  const notCompared = [{ ...NO_EFFECT, reason: 'NetworkPolicy shop/db' }, NO_EFFECT, { ...NO_EFFECT, target: 'prod' }]
+  const notCompared = [
+    omission('NetworkPolicy shop/db', { why: 'no-effect', showsNoEffect: true, ...lineIn('db.yaml', 6) }),
+    NO_EFFECT,
+    { ...NO_EFFECT, target: 'prod' },
+  ]
 
-  it('share one line under "Not certain"', () => {
+  it('share one reason under "Not certain"', () => {
     expect(report({ notCompared }).trimEnd().split('\n\n')).toEqual([
-      'Not certain. Review this by hand; it does not fail the check.',
-      'Changed, but these files show no effect: NetworkPolicy shop/db, Role shop/reader',
+      [
+        'Not certain. Review these lines; they do not fail the check.',
+        '? db.yaml:7  changes NetworkPolicy shop/db',
+        '? rbac.yaml:1  changes Role shop/reader',
+        '    These files show no effect.',
+      ].join('\n'),
       '2 changes without a visible effect',
     ])
   })
 
   it('have their own reason for a failure', () => {
     const text = report({ notCompared }, { failOn: 'possible-danger' })
-    expect(text).toMatch(/^Changed, but these files.*Failed: 2 changes without a visible effect/s)
+    expect(text).toMatch(
+      /^Not certain\. Review these lines\.\n.*These files show no effect.*Failed: 2 changes without a visible effect/s,
+    )
     expect(text).not.toContain('compared')
   })
 })
@@ -142,8 +163,7 @@ describe('what-ifs', () => {
     ]
     expect(report({ permissions }).trimEnd().split('\n\n')).toEqual([
       'With a=true: nothing opens',
-      'Not certain. Review this by hand; it does not fail the check.',
-      'With vault.enabled=true: get and list on secrets (dangerous); get and list on pods. See rbac.yaml:1',
+      'Not certain. Review these lines; they do not fail the check.\nWith vault.enabled=true: get and list on secrets (dangerous); get and list on pods. See rbac.yaml:1',
       '2 what-ifs',
     ])
   })
@@ -177,8 +197,10 @@ describe('a failing report', () => {
 
   it('starts with the rejected policy that causes its dangers', () => {
     const dangers = times(100, i => gain(`things${i}`, { danger: 'do harm' }))
-    const rejection = { target: '', reason: 'a rejected policy', location: at(3) }
-    expect(report({ permissions: dangers, notCompared: [REMOTE, rejection] })).toMatch(/^.*\n.*a rejected policy\n/)
+    const rejection = omission('a rejected policy', { why: 'rejected', about: 'kube-apiserver', location: at(3) })
+    expect(report({ permissions: dangers, notCompared: [REMOTE, rejection] })).toMatch(
+      /^.*a rejected policy\n +kube-apiserver rejects it/,
+    )
   })
 
   it('has every danger and all that is not certain in Markdown', () => {
@@ -187,11 +209,11 @@ describe('a failing report', () => {
       { permissions: [...dangers, UNKNOWN, ...harmless], notCompared: [REMOTE] },
       { format: 'markdown' },
     )
-    expect(text).toMatch(/user99.*secrets.*things0.*Not certain.*nodes.*the chart tug\n\nLeft out: \d+ lines/s)
+    expect(text).toMatch(/user99.*secrets.*things0.*Not certain.*nodes.*the chart tug.*\nLeft out: \d+ lines/s)
   })
 
   it('gives only advice that applies', () => {
-    expect(report({ permissions: [DANGER], notCompared: [UNREACHED] })).not.toMatch(/by hand\.|download/)
+    expect(report({ permissions: [DANGER], notCompared: [UNREACHED] })).not.toMatch(/lists them, and passes|download/)
     expect(report({ notCompared: [UNREACHED] }, { failOn: 'opened' })).not.toMatch(/maintainer|download/)
     expect(report({ notCompared: [INVALID] })).toMatch(/Failed: .* invalid.*\n {2}Fix .*\n$/)
   })
@@ -236,5 +258,81 @@ describe('a failing report', () => {
       danger: 'read Secrets unnoticed',
     }
     expect(report({ audit: [loss] })).toMatch(/^ {2}- .* ! can read Secrets unnoticed$/m)
+  })
+})
+
+describe('changes that were not compared, in Markdown', () => {
+  const toMarkdown = (parts: Partial<Diff>) => report(parts, { format: 'markdown' })
+  const listRows = (text: string) => text.split('\n').filter(line => line.startsWith('|'))
+
+  it('are a table after the code block, with a row for each file', () => {
+    const inFile = { why: 'not-downloaded', about: 'the chart', needsDownload: true } as const
+    const notCompared = [
+      omission('', {
+        ...inFile,
+        ...lineIn('db.yaml', 6),
+        change: { action: 'changes', subject: 'chart db', setKeys: ['rbac'] },
+      }),
+      omission('chart cache', { ...inFile, ...lineIn('db.yaml', 20) }),
+      NO_EFFECT,
+    ]
+    const [, codeBlock, after = ''] = toMarkdown({ permissions: [gain('pods')], notCompared }).split('```')
+    expect(codeBlock).toContain('+ get and list on pods')
+    expect(after.trim().split('\n')).toEqual([
+      'Not certain. Review these lines; they do not fail the check.',
+      '',
+      '| Review | Change | Why it is not compared |',
+      '| --- | --- | --- |',
+      '| `db.yaml:7` | sets `rbac` of chart db<br>line 21: changes chart cache | The chart is not downloaded. |',
+      '| `rbac.yaml:1` | changes Role `shop/reader` | These files show no effect. |',
+      '',
+      'To compare remote sources, first run `whichrule download --baseline git:HEAD`.',
+    ])
+  })
+
+  it('keep the keys that are set apart from those that are removed', () => {
+    const change = { ...REMOTE.change, setKeys: ['a'], removedKeys: ['b'] }
+    expect(toMarkdown({ notCompared: [{ ...REMOTE, change }] })).toContain(
+      '| sets `a`, and removes `b` of the chart tug |',
+    )
+  })
+
+  it.each([
+    'a|b',
+    'a\\|b',
+    '`a` <b>',
+    'a`` @b ``',
+    '@mention',
+    '<img src=x>',
+    '[a](https://example.com)',
+    '![a](b.png) www.example.com',
+    '#12 &amp; :smile: *a* $a$',
+    'a\n\n# b',
+    'a\r| b |',
+  ])('show the name %j as text', name => {
+    const change = {
+      action: 'changes',
+      subject: name,
+      version: { after: name },
+      setKeys: [name],
+      inputs: [name],
+    } satisfies NotCompared['change']
+    const item = omission(name, { why: 'missing', about: name, message: name, change, ...lineIn(name) })
+    const text = toMarkdown({
+      notCompared: [
+        { ...item, target: name },
+        { ...item, target: 'prod' },
+      ],
+    })
+    const [, , row = '', ...others] = listRows(text)
+    expect([others, text.endsWith(`${row}\n`)]).toEqual([[], true])
+    // A table is split into cells before its code spans are read.
+    const cells = row.split(/(?<!\\)\|/).slice(1, -1)
+    expect(cells).toHaveLength(3)
+    expect(row).not.toMatch(/\r|\\\\\|/)
+    for (const cell of cells) {
+      expect(cell).toContain('`')
+      expect(cell.replace(/(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/g, '')).toMatch(/^[A-Za-z ,.:;]*$/)
+    }
   })
 })

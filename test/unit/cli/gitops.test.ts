@@ -29,10 +29,7 @@ test('The files of "envs" are read, but not checked', async () => {
 test('A kustomization with a syntax error is a gap, with or without an entry point', async () => {
   for (const more of [HOME, {}]) {
     const files = { ...more, 'apps/kustomization.yaml': '# All\nresources: [a.yaml', 'apps/a.yaml': binding() }
-    assert.match(
-      (await runWith(files, 'check')).stderr,
-      /apps\/kustomization\.yaml:2, which is invalid YAML \(.*\)\.$/m,
-    )
+    assert.match((await runWith(files, 'check')).stderr, /apps\/kustomization\.yaml:2 \(invalid YAML: .+\)\.$/m)
     assert.match((await runIn(folderWith(files), ['explain', 'get pods -n shop --as ada'])).stdout, /invalid YAML/)
   }
 })
@@ -47,5 +44,5 @@ test('check says why the chart of a release fails, and counts charts that are el
     },
     'check',
   )
-  assert.match(stderr, /^.*templates\/binding\.yaml:3: no name.* 1 more source .*\n$/)
+  assert.match(stderr, /^.*templates\/binding\.yaml:3 \(not set: no name\)\. 1 more source .*\n$/)
 })

@@ -116,7 +116,7 @@ test('Only a user with bind can bind a role that does not exist', () => {
 test('What the user cannot list only matters to questions outside of the namespace', () => {
   const gap: Gap = {
     id: 'elsewhere',
-    reason: 'the objects elsewhere',
+    title: 'the objects elsewhere',
     cause: { type: 'remote' },
     scope: { kinds: ['RoleBinding'], namespaces: { type: 'all', except: ['shop'] } },
   }

@@ -209,7 +209,7 @@ test.each(Object.entries(rows))('%s', async (_, { before = {}, after, isCompared
   assert.notEqual(stdout, '', stderr)
   const diff: Diff = JSON.parse(stdout)
   assert.deepEqual(
-    diff.notCompared.map(({ reason }) => reason.split(',')[0]),
+    diff.notCompared.map(({ reason }) => reason.split(' (')[0]),
     notCompared,
     stdout,
   )

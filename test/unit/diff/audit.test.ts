@@ -106,13 +106,13 @@ it.each<[string, Files, Files, RegExp[]]>([
     'a rejected policy',
     { 'a.yaml': policy(ALL) },
     { 'a.yaml': policy('{ level: metadata }') },
-    [/^a.yaml:4 .* \? an audit policy that kube-apiserver rejects$/],
+    [/^a.yaml:4 \? changes an audit policy \| kube-apiserver rejects it/],
   ],
   [
     'template code',
     { 'a.yaml': FROM_VALUES },
     { 'a.yaml': FROM_VALUES.replace('.level', '.other') },
-    [/\? the template code/],
+    [/^a.yaml:\d \? changes an audit policy \| .*template code/],
   ],
 ])('%s', (_, before, edits, lines) => {
   expect(linesOf(diffAfter(before, edits))).toEqual(lines.map(line => expect.stringMatching(line)))

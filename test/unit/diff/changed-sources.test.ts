@@ -76,10 +76,7 @@ describe('a new repository of a vendored dependency', () => {
   }
 
   test.each([{}, { target: 'shop' }])('is listed with the options %j', options =>
-    assert.match(
-      joinReasons(files, requirements('example.net'), options),
-      /redis 1\.0\.0 .* from https:\/\/example\.net/,
-    ),
+    assert.match(joinReasons(files, requirements('example.net'), options), /redis 1\.0\.0 from https:\/\/example\.net/),
   )
 
   test('is not listed for another target', () =>

@@ -4,7 +4,7 @@ import { describe, test } from 'vitest'
 import type { Diff } from '../../../server/src/api/diff.ts'
 import { type FindDownload, openWorkspace } from '../../../server/src/index.ts'
 import { isCertainDanger } from '../../../server/src/output/diff/plan.ts'
-import { diffAfter, type Files, sourcesOf } from './project.ts'
+import { describeOmission, diffAfter, type Files, sourcesOf } from './project.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const BINDING = `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: web}\nroleRef: {kind: ClusterRole, name: web}\nsubjects: [{kind: User, name: ada}]\n`
@@ -150,12 +150,10 @@ test('a changed value behind an alias is named, and an anchor alone is no change
     'release.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: a, namespace: b}\nspec:\n  chart: {spec: {chart: a, version: 1.0.0, sourceRef: {kind: HelmRepository, name: c}}}\n  values: ${values}\n`,
   })
   const reasonsAfter = (values: string) =>
-    diffAfter(release('{a: {k: 1, m: [x]}, b: {k: 1, m: [x]}}'), release(values)).notCompared.map(
-      ({ reason }) => reason,
-    )
+    diffAfter(release('{a: {k: 1, m: [x]}, b: {k: 1, m: [x]}}'), release(values)).notCompared.map(describeOmission)
   assert.deepEqual(reasonsAfter('{a: &a {k: 1, m: [&x x]}, b: *a}'), [])
   assert.deepEqual(reasonsAfter('{a: &a {k: 1, m: [x]}, b: {<<: *a}}'), [])
-  assert.match(reasonsAfter('{a: &a {k: 2, m: [x]}, b: *a}').join(), /a\.k, b\.k changed$/)
+  assert.match(reasonsAfter('{a: &a {k: 2, m: [x]}, b: *a}').join(), /^release\.yaml:6 sets a\.k and b\.k of /)
 })
 
 test('a role is compared first, and the lines beyond the budget of the search are listed', () => {
@@ -170,5 +168,5 @@ test('a role is compared first, and the lines beyond the budget of the search ar
     permissions.map(({ rule }) => rule.resources),
     [['secrets']],
   )
-  assert.match(notCompared.at(-1)?.reason ?? '', /a-\d+\.yaml:\d+, .*was not tried/)
+  assert.match(notCompared.at(-1)?.reason ?? '', /a-\d+\.yaml:\d+ .*too large to try all values/)
 })

@@ -78,7 +78,7 @@ describe('with a chart that options select', () => {
   ])('a change to %s elsewhere is listed: %s', (_, isListed, path, text) => {
     assert.deepEqual(
       compare(files, { ...files, [path]: text }, settings).notCompared.map(({ reason }) => reason),
-      isListed ? [`${path}, which is part of no target that is compared`] : [],
+      isListed ? [`${path} (not applied)`] : [],
     )
   })
 })

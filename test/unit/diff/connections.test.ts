@@ -1,7 +1,12 @@
 /** Tests the wording of changed connections. */
 import { describe, expect, it } from 'vitest'
 import type { Diff } from '../../../server/src/api/diff.ts'
-import { buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../../server/src/output/diff/plan.ts'
+import {
+  adviseDownload,
+  buildDiffBlocks,
+  formatDiffTotals,
+  listDiffNotes,
+} from '../../../server/src/output/diff/plan.ts'
 import { denyAll, manifest, workload } from '../../support/allow-manifests.ts'
 import { diffAfter } from './project.ts'
 
@@ -113,7 +118,7 @@ describe('a port that a new workload opens to every pod', () => {
 
 describe('gaps', () => {
   const gapsOf = (diff: Diff) => [...new Set(diff.connections.flatMap(({ dependsOn = [] }) => dependsOn))]
-  const chartOf = (name: string) => `the chart of HelmRelease shop/${name} (not in these files)`
+  const chartOf = (name: string) => `the chart of HelmRelease shop/${name} (not downloaded)`
   const CHARTS = REPOSITORY + release('cache') + release('queue')
 
   it.each([
@@ -230,9 +235,10 @@ describe('a new workload', () => {
 })
 
 it('advises once to download what was not compared', () => {
-  const notCompared = ['a', 'b'].map(reason => ({ target: '', reason, needsDownload: true as const }))
-  expect(listDiffNotes({ ...diffOf('', '', ''), notCompared }, 'git:main')).toEqual([
-    'Run "whichrule download --baseline git:main" to compare them.',
+  const diff = diffOf(REPOSITORY, '', release('cache') + release('queue'))
+  expect(diff.notCompared).toMatchObject([{ needsDownload: true }, { needsDownload: true }])
+  expect([...adviseDownload(diff, 'git:main'), ...listDiffNotes(diff)]).toEqual([
+    'To compare remote sources, first run "whichrule download --baseline git:main".',
   ])
 })
 

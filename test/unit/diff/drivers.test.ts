@@ -22,8 +22,8 @@ it.each<[string | null, string | null, RegExp[]]>([
   ['storageCapacity: true', 'storageCapacity: false', [/^a.yaml:5 .* storageCapacity: Has no effect now\.$/]],
   [null, '{}', [/~ New\. Mounts PVC-backed volumes\./]],
   ['{}', null, [/~ Removed\./]],
-  ['{}', 'fsGroupPolicy: file', [/^a.yaml:5 .* \? CSIDriver disk.example.com, which kube-apiserver rejects/]],
-  ['{}', 'podInfoOnMount: {{ .Values.info }}', [/\? CSIDriver disk.example.com, which is a template/]],
+  ['{}', 'fsGroupPolicy: file', [/^a.yaml:5 \? changes CSIDriver disk.example.com \| kube-apiserver rejects/]],
+  ['{}', 'podInfoOnMount: {{ .Values.info }}', [/^a.yaml:5 \? changes CSIDriver disk.example.com \| .*template/]],
 ])('a CSIDriver from %s to %s', (before, after, lines) => {
   expect(linesOf(diffAfter(driver(before), driver(after)))).toEqual(lines.map(line => expect.stringMatching(line)))
 })

@@ -3,6 +3,7 @@ import * as fc from 'fast-check'
 import { describe, test } from 'vitest'
 import { type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
 import { runsOf } from '../../support/amount.ts'
+import { describeOmission } from './project.ts'
 
 type Files = Record<string, string>
 
@@ -123,14 +124,14 @@ describe('a change behind a value is shown with its value', () => {
 describe('what cannot be enabled is not compared', () => {
   test('a condition that no value decides', () => {
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('gt .Release.Revision 1', SECRETS)) })), [
-      `? ${ROLE}:6, which depends on other values or on the cluster`,
+      `? ${ROLE}:6 (unknown: other values or the cluster)`,
     ])
   })
 
   test('a choice by the namespace of the release', () => {
     const template = role(rule('"{{ ternary `secrets` `pods` (eq .Release.Namespace `prod`) }}"'))
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
-      `? ${ROLE}:6, which depends on other values or on the cluster`,
+      `? ${ROLE}:6 (unknown: other values or the cluster)`,
     ])
   })
 
@@ -156,14 +157,14 @@ describe('what cannot be enabled is not compared', () => {
   test('rules that the values have to supply', () => {
     const template = role('{{- with .Values.extraRules }}\n{{ toYaml . }}\n{{- end }}\n')
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
-      `? ${ROLE}:7, which depends on other values or on the cluster`,
+      `? ${ROLE}:7 (unknown: other values or the cluster)`,
     ])
   })
 
   test('a file that Helm ignores', () => {
     const before = { ...CHART, 'chart/.helmignore': 'extra.yaml\n' }
     assert.deepEqual(summaryOf(compare(before, { 'chart/templates/extra.yaml': BINDING })), [
-      '? chart/templates/extra.yaml, which is part of no target that is compared',
+      '? chart/templates/extra.yaml (not applied)',
     ])
   })
 })
@@ -199,7 +200,7 @@ test('a label in a helper is not compared if no value switches it on', () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  labels: {{ include "labels" . | nindent 4 }}\n'
   const before = { ...CHART, ...helper(''), 'chart/templates/pod.yaml': pod }
   assert.deepEqual(summaryOf(compare(before, helper(when('eq .Release.Namespace "prod"', 'role: admin\n')))), [
-    '? chart/templates/_labels.tpl:4, which depends on other values or on the cluster',
+    '? chart/templates/_labels.tpl:4 (unknown: other values or the cluster)',
   ])
 })
 
@@ -208,7 +209,7 @@ test('a changed condition with more values than are tried is not compared', () =
   const before = { ...CHART, [ROLE]: role(SECRETS) }
   assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when(`and ${toggles}`, SECRETS)) })), [
     '-secrets with off0=true',
-    `? ${ROLE}:6, which depends on other values or on the cluster`,
+    `? ${ROLE}:6 (unknown: other values or the cluster)`,
   ])
 })
 
@@ -222,10 +223,10 @@ describe('a remote chart that is not in the cache', () => {
   test('has one line with the versions and the changed keys, and no value', () => {
     const { notCompared } = compare(before, release('2.0.0', '1h', '{image: {tag: b}, password: new}'))
     assert.deepEqual(
-      notCompared.map(({ reason, needsDownload }) => [reason, needsDownload]),
+      notCompared.map(item => [describeOmission(item), item.needsDownload]),
       [
         [
-          'the chart of HelmRelease shop/web (not in these files): version 1.0.0 → 2.0.0; image.tag, password changed',
+          'release.yaml:7 changes chart web: version 1.0.0 → 2.0.0, and sets image.tag and password | The chart is not downloaded',
           true,
         ],
       ],
@@ -234,7 +235,7 @@ describe('a remote chart that is not in the cache', () => {
 
   test('sees a new empty map', () => {
     const { notCompared } = compare(before, release('1.0.0', '1h', '{image: {tag: a}, password: old, podSelector: {}}'))
-    assert.match(notCompared[0]?.reason ?? '', /podSelector changed$/)
+    assert.deepEqual(notCompared[0]?.change.setKeys, ['podSelector'])
   })
 
   test('stays quiet if neither its version nor its values change', () => {
@@ -250,8 +251,8 @@ test('a patch for remote resources is not compared, but an image tag next to the
     `resources: ["https://example.com/web.yaml"]\npatches: [{path: patch.yaml}]\nimages: [{name: web, newTag: ${tag}}]\n`
   const before = { 'kustomization.yaml': kustomization('a'), 'patch.yaml': role('') }
   assert.deepEqual(summaryOf(compare(before, { 'kustomization.yaml': kustomization('b') })), [])
-  assert.deepEqual(summaryOf(compare(before, { 'patch.yaml': role(SECRETS) })), [
-    '? the objects from https://example.com/web.yaml: patch.yaml changed',
+  assert.deepEqual(compare(before, { 'patch.yaml': role(SECRETS) }).notCompared.map(describeOmission), [
+    'patch.yaml:6 XXX',
   ])
 })
 

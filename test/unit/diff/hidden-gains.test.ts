@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { formatDiffTotals } from '../../../server/src/output/diff/plan.ts'
-import { diffAfter, type Files, linesOf } from './project.ts'
+import { diffAfter, type Files, linesOf, withoutNoEffect } from './project.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const READS_SECRETS = expect.stringContaining('read the passwords')
@@ -16,7 +16,7 @@ metadata: { name: ${account} }
 roleRef: { kind: ClusterRole, name: ${role} }
 subjects: [{ kind: ServiceAccount, name: ${account}, namespace: shop }]
 `
-const linesAfter = (before: Files, edits: Files) => linesOf(diffAfter(before, edits))
+const linesAfter = (before: Files, edits: Files) => linesOf(withoutNoEffect(diffAfter(before, edits)))
 
 describe('aggregation', () => {
   const partOf = (role: string, resources: string) => ({

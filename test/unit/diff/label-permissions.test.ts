@@ -3,7 +3,7 @@ import { runSync } from '../../../server/src/base/task.ts'
 import { diffEdit } from '../../../server/src/features/diff/diff.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { snapshotOfTexts } from '../../support/snapshot.ts'
-import { diffAfter, linesOf, sourcesOf } from './project.ts'
+import { diffAfter, linesOf, sourcesOf, withoutNoEffect } from './project.ts'
 
 interface Setup {
   verbs?: string
@@ -130,7 +130,7 @@ it.each<[string, Setup, Setup, string[]]>([
     ],
   ],
 ])('%s', (_, before, after, lines) => {
-  expect(linesOf(diffAfter(files(before), files(after)))).toEqual(lines)
+  expect(linesOf(withoutNoEffect(diffAfter(files(before), files(after))))).toEqual(lines)
 })
 
 it.each([

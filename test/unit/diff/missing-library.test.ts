@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { diff } from '../../../server/src/index.ts'
 import { toSources } from '../../support/small-projects.ts'
+import { describeOmission } from './project.ts'
 
 const CHART = `apiVersion: v2
 name: shop
@@ -73,12 +74,15 @@ function listNotCompared(template: string, valuesFile: string, key: string): str
     [valuesFile]: values,
   }
   const after = { ...before, [valuesFile]: values.replace(`${key}: pods`, `${key}: secrets`) }
-  return diff(toSources(after), toSources(before)).notCompared.map(({ reason }) => reason)
+  return diff(toSources(after), toSources(before)).notCompared.map(describeOmission)
 }
 
 describe.each(['values.yaml', 'values-prod.yaml'])('a changed value in %s', valuesFile => {
   test.each(Object.entries(LISTED))('is listed if the library %s', (_, template) =>
-    assert.match(listNotCompared(template, valuesFile, 'tag').join(), /dependency kit.*: tag changed/),
+    assert.match(
+      listNotCompared(template, valuesFile, 'tag').join(),
+      new RegExp(`${valuesFile}:\\d sets tag of .*kit`),
+    ),
   )
 
   test.each(Object.entries(QUIET))('is not listed if the library only %s', (_, template) =>
@@ -98,7 +102,7 @@ describe.each(['values.yaml', 'values-prod.yaml'])('a changed value in %s', valu
 
   test('is the only one that is listed if it makes the library print rules', () => {
     const template = `${ROLE}{{ if eq .Values.tag "secrets" }}{{ include "kit.rules" . }}{{ end }}`
-    assert.match(listNotCompared(template, valuesFile, 'tag').join(), /\): tag changed/)
+    assert.match(listNotCompared(template, valuesFile, 'tag').join(), / sets tag of /)
   })
 })
 
@@ -112,5 +116,8 @@ test('an update of the library is listed together with a changed value', () => {
     'values.yaml': 'admin: false',
   }
   const after = { ...before, 'Chart.yaml': CHART.replace('1.0.0,', '2.0.0,'), 'values.yaml': 'admin: true' }
-  assert.match(diff(toSources(after), toSources(before)).notCompared[0]?.reason ?? '', /1.0.0 → 2.0.0; admin changed$/)
+  assert.match(
+    diff(toSources(after), toSources(before)).notCompared.map(describeOmission).join(),
+    /1.0.0 → 2.0.0.* sets admin /s,
+  )
 })

@@ -21,7 +21,7 @@ import {
   toSources,
 } from '../../support/small-projects.ts'
 import { snapshotOfTexts } from '../../support/snapshot.ts'
-import { diffAfter } from './project.ts'
+import { describeOmission, diffAfter } from './project.ts'
 
 const listReasons = (...change: Parameters<typeof diffAfter>) =>
   diffAfter(...change).notCompared.map(({ reason }) => reason)
@@ -50,7 +50,7 @@ describe('with a dependency that is not downloaded', () => {
   test('a template that starts to fail needs the download, and is not an error', () => {
     const edit = { 'shop/templates/role.yaml': podClusterRole('{{ include "redis.name" . }}', 'get') }
     const findFailure = (before: Files) =>
-      diffAfter(before, edit).notCompared.find(({ reason }) => reason.includes('role.yaml'))
+      diffAfter(before, edit).notCompared.find(({ changedLine }) => changedLine?.uri.endsWith('role.yaml'))
     assert.deepEqual([findFailure(files)?.isError, findFailure(files)?.needsDownload], [undefined, true])
     assert.deepEqual([findFailure(plain)?.isError, findFailure(plain)?.needsDownload], [true, undefined])
   })
@@ -69,7 +69,7 @@ test('an object whose kind is written with an escape sequence is named', () => {
   const escaped = BINDING.replace('ClusterRoleBinding', '"Cluster\\x52oleBinding"')
   assert.match(
     listReasons({}, { 'binding.yaml': escaped }).join(),
-    /has ClusterRoleBinding reader in a form that is not read/,
+    /has ClusterRoleBinding reader in an unusual notation/,
   )
 })
 
@@ -153,7 +153,7 @@ test('values files are listed if trying the toggles of their chart takes too man
   )
   assert.match(
     reasons.join(),
-    /values-dev\.yaml, which was not tried with all toggles.*values-prod\.yaml, which was not tried/,
+    /values-dev\.yaml \(too large: trying all toggles.*values-prod\.yaml \(too large: trying all toggles/,
   )
 })
 
@@ -178,19 +178,19 @@ describe('a gap that both versions have is listed', () => {
   })
 
   test('with the values and the version that change', () => {
-    const release = (version: string, replicas: number) =>
+    const release = (version: string, mode: string) =>
       fluxCluster(
         'prod',
         manifest(
           'helm.toolkit.fluxcd.io/v2',
           'HelmRelease',
           'shop/web',
-          `spec: { chart: { spec: { chart: web, version: ${version} } }, values: { replicas: ${replicas} } }`,
+          `spec: { chart: { spec: { chart: web, version: ${version} } }, values: { mode: ${mode} } }`,
         ),
       )
     assert.match(
-      listReasons(release('1.0.0', 1), release('2.0.0', 2)).join(),
-      /version 1\.0\.0 → 2\.0\.0; replicas changed/,
+      diffAfter(release('1.0.0', 'a'), release('2.0.0', 'b')).notCompared.map(describeOmission).join(),
+      /version 1\.0\.0 → 2\.0\.0, and sets mode \|/,
     )
   })
 })
@@ -241,7 +241,7 @@ test('an object that is defined twice is only listed if the definitions differ',
   const listAfterAdding = (copy: string) =>
     listReasons({ 'all.yaml': BINDING }, { 'all.yaml': BINDING + READER + copy })
   assert.deepEqual(listAfterAdding(READER), [])
-  assert.match(listAfterAdding(WIDER_READER).join(), /defined more than once/)
+  assert.match(listAfterAdding(WIDER_READER).join(), /ClusterRole reader .*its several definitions/)
 })
 
 test.each([

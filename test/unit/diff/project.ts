@@ -1,4 +1,6 @@
-import type { Diff, DiffOptions } from '../../../server/src/api/diff.ts'
+import type { ChangedLine, Diff, DiffOptions, NotCompared } from '../../../server/src/api/diff.ts'
+import { formatDoubtSentence } from '../../../server/src/api/doubt.ts'
+import { formatChange } from '../../../server/src/api/uncompared-change.ts'
 import { diff } from '../../../server/src/features/workspace.ts'
 import { buildDiffBlocks } from '../../../server/src/output/diff/plan.ts'
 
@@ -22,9 +24,18 @@ export const withoutNoEffect = (found: Diff): Diff => ({
   notCompared: found.notCompared.filter(({ showsNoEffect }) => !showsNoEffect),
 })
 
-/** Each line as people read it: "policy.yaml:4 Audit log + …". */
+const placeOf = ({ uri, range }: ChangedLine): string =>
+  uri.replace(ROOT, '') + (range ? `:${range.start.line + 1}` : '')
+
+/** "db.yaml:7 sets rbac.create of chart db | The chart is not downloaded" */
+export const describeOmission = (item: NotCompared): string =>
+  `${item.changedLine ? `${placeOf(item.changedLine)} ` : ''}${formatChange(item.change)} | ${formatDoubtSentence(item)}`
+
+/** Each line as people read it: "policy.yaml:4 Audit log + …", or "policy.yaml:4 ? changes … | The reason." */
 export const linesOf = (found: Diff): string[] =>
-  buildDiffBlocks(found).flatMap(({ location, titles, lines }) => {
-    const place = location ? `${location.uri.slice(ROOT.length)}:${location.range.start.line + 1} ` : ''
-    return lines.map(({ sign, text }) => `${place}${titles.join(' | ')} ${sign} ${text}`)
-  })
+  buildDiffBlocks(found).flatMap(({ location, titles, lines, doubt }) =>
+    lines.map(({ sign, text, omission }) => {
+      const place = omission?.changedLine ?? location
+      return [place && placeOf(place), titles.join(' | '), sign, text, doubt && `| ${doubt}`].filter(Boolean).join(' ')
+    }),
+  )

@@ -78,7 +78,7 @@ const NOT_COMPARED: Record<string, [Files, Files, RegExp, FindDownload?]> = {
   'a new Application at another branch': [
     ARGO,
     { 'argo/more.yaml': argo('more', 'path: apps/shop, targetRevision: next') },
-    /Application more: .* at next/,
+    /Application more, with the source .* at next/,
   ],
   'another server of a chart': [
     FLUX,
@@ -88,13 +88,13 @@ const NOT_COMPARED: Record<string, [Files, Files, RegExp, FindDownload?]> = {
   'another server of a downloaded chart': [
     FLUX,
     replaced(FLUX, 'cluster/util.yaml', 'charts.example.com', 'example.org'),
-    /new source of HelmRepository/,
+    /^HelmRepository shop\/flux-system, with the source https:\/\/example\.org /,
     downloadAll,
   ],
   'a downloaded remote base': [
     KUSTOMIZE,
     { 'kustomization.yaml': 'resources: [web.yaml, "https://user:secret@example.org/a.yaml"]' },
-    /^the new source of kustomization.yaml: (?!.*secret)/,
+    /^(?!.*secret)the source https:\/\/example\.org\/a\.yaml /,
     downloadAll,
   ],
   'a version of a dependency that is packaged in another': [PACKAGED, withDependency('2.0.0'), /dependency util 2.0.0/],
@@ -102,22 +102,22 @@ const NOT_COMPARED: Record<string, [Files, Files, RegExp, FindDownload?]> = {
   'a field of Argo CD that only restricts what is applied': [
     ARGO,
     replaced(ARGO, 'argo/app.yaml', 'destination:', 'project: admins\n  destination:'),
-    /^project of Application/,
+    /^Application shop \(not evaluated: project\)/,
   ],
   'a field of kustomize that is not evaluated': [
     KUSTOMIZE,
     { 'kustomization.yaml': 'resources: [web.yaml]\npatches: [{Path: a.yaml}]\nopenapi: {path: b.json}' },
-    /the fields patches.Path, openapi cannot be evaluated/,
+    /not evaluated: the fields patches.Path, openapi/,
   ],
   'another value of such a field': [
     { ...KUSTOMIZE, 'kustomization.yaml': 'resources: [web.yaml]\nopenapi: {path: a.json}' },
     { 'kustomization.yaml': 'resources: [web.yaml]\nopenapi: {path: b.json}' },
-    /the field openapi cannot be evaluated/,
+    /not evaluated: the field openapi/,
   ],
   'the removal of such a field': [
     { ...KUSTOMIZE, 'kustomization.yaml': 'resources: [web.yaml]\nopenapi: {path: a.json}' },
     { 'kustomization.yaml': 'resources: [web.yaml]' },
-    /the field openapi cannot be evaluated/,
+    /not evaluated: the field openapi/,
   ],
   'the file of a transformer that changes a workload': [
     UNKNOWN_CHANGE,
@@ -127,7 +127,7 @@ const NOT_COMPARED: Record<string, [Files, Files, RegExp, FindDownload?]> = {
   'the first of two copies': [
     { 'a.yaml': join(role('pods'), role('nodes')) },
     { 'a.yaml': join(role('secrets'), role('nodes')) },
-    /more than once/,
+    /^ClusterRole web .*its several definitions/,
   ],
   'a name with a backslash': [{ 'a/b.yaml': WEB }, { 'a\\b.yaml': role('pods') }, /cannot be told/],
 }
@@ -141,7 +141,10 @@ test.for(Object.entries(NOT_COMPARED))('%s is listed once', ([, [before, changed
 test('Another value in an unknown field of Argo CD is listed', () => {
   const withValue = (value: string) =>
     replaced(ARGO, 'argo/app.yaml', 'destination:', `future: ${value}\n  destination:`)
-  assert.match(reasonsFor({ ...ARGO, ...withValue('a') }, withValue('b')).join('\n'), /^future of Application/)
+  assert.match(
+    reasonsFor({ ...ARGO, ...withValue('a') }, withValue('b')).join('\n'),
+    /^Application shop \(not evaluated: future\)/,
+  )
 })
 
 const QUIET: Record<string, [Files, Files, FindDownload?]> = {

@@ -1,6 +1,7 @@
 /** What an unknown says about itself, and which edits change the text that a diff compares. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These are templates of Terraform.
 import { describe, expect, test } from 'vitest'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { loadHclParser } from '../../../server/src/hcl-parser/load.ts'
 import type { InstallPlan, Unknown } from '../../../server/src/installers/plan.ts'
 import { readTerraform } from '../../../server/src/installers/terraform/read-terraform.ts'
@@ -81,7 +82,7 @@ describe('helmfile', () => {
   test.each<[string, Record<string, string>, RegExp]>([
     [`${WEB}${IF('and (env "A") (env "B")')}`, {}, /^a condition on \$A and \$B \| helmfile.yaml.gotmpl:6 \| a$/],
     [`${WEB}    a: {{ requiredEnv "A" | quote }}`, {}, /^\$A \| helmfile.yaml.gotmpl:6 \| a$/],
-    ['releases:\n\t- name: web', {}, /gotmpl:2 \| invalid \| invalid YAML: found character/],
+    ['releases:\n\t- name: web', {}, /gotmpl:2 \| invalid \| found character/],
     [`${WEB}{{ end }}`, {}, /gotmpl:6 \| invalid \| unexpected/],
     [`${WEB}{{ "hunter2" "b" | }}{{ template "a" "hunter2" ) }}`, {}, /^(?!.*hunter2).*gotmpl:6 \| invalid/],
     [`bases:\n- ${ROOT}`, {}, /gotmpl:2 \| over-limit \| a helmfile includes itself/],
@@ -145,16 +146,22 @@ describe('Terraform', () => {
     '"y: «1¦2»\\nx:\\n  ${var.a}: 1"',
   ])('a diff ignores %s', edit => expect(isChange(readValues, edit)).toBe(false))
 
+  test('a broken file is named even if it is too long to locate the error', () => {
+    const text = `# ${'a'.repeat(INPUT_LIMITS.hclErrorLength)}\na = = 1\n`
+    const plans = readFiles({ 'main.tf': release('yamlencode({ x = var.a })'), 'terraform.tfvars': text })
+    expect(listUnknowns(plans).map(summarize)).toContainEqual(expect.stringMatching(/^terraform.tfvars .* invalid/))
+  })
+
   test('each source has its keys', () =>
     expect(
       listUnknowns(readValues('yamlencode({ x = { y = var.a }, z = "${var.a}${var.b}" })')).map(summarize),
     ).toEqual(['var.a | main.tf:5 | x.y,z', 'var.b | main.tf:5 | z']))
 
   test.each([
-    ['terraform.tfvars.json', '{\n"a": true,\n}', /json:3 \| invalid \| invalid JSON: expected/],
-    ['terraform.tfvars.json', '{\n"a": hunter2\n}', /json:2 \| invalid \| invalid JSON: unexpected character/],
-    ['terraform.tfvars', 'b = 1\na = [1 2]]\nc = 1', /tfvars:2 \| invalid \| invalid HCL: unexpected/],
-    ['terraform.tfvars', 'b = {\n  c = 1\n  d = = 2\n}\n', /tfvars:3 \| invalid \| invalid HCL: unexpected "="/],
+    ['terraform.tfvars.json', '{\n"a": true,\n}', /json:3 \| invalid \| expected/],
+    ['terraform.tfvars.json', '{\n"a": hunter2\n}', /json:2 \| invalid \| unexpected character/],
+    ['terraform.tfvars', 'b = 1\na = [1 2]]\nc = 1', /tfvars:2 \| invalid \| unexpected/],
+    ['terraform.tfvars', 'b = {\n  c = 1\n  d = = 2\n}\n', /tfvars:3 \| invalid \| unexpected "="/],
     ['more.tf', 'resource "helm_release" "db" {\n  chart = "db"\n', /^more.tf \| more.tf:2 \| invalid .* end of file/],
   ])('a broken %s is named: %j', (path, text, expected) => {
     const plans = readFiles({ 'main.tf': release('yamlencode({ w = other.x.id, x = var.a })'), [path]: text })

@@ -82,7 +82,9 @@ subjects: [{kind: User, name: bob}]
       { uri: 'patch.yaml', text: patch },
       { uri: 'kustomization.yaml', text: 'resources: [../base]\npatches: [{ path: patch.yaml }]\n' },
     ]
-    assert.deepEqual(permissions(files, { user: 'bob' }).dependsOn, ['the objects from ../base'])
+    assert.deepEqual(permissions(files, { user: 'bob' }).dependsOn, [
+      'the objects from ../base at kustomization.yaml:1 (not in these files)',
+    ])
   })
 
   it('tells the groups that a name implies', () => {

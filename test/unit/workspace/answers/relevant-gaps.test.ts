@@ -80,7 +80,7 @@ it('A List that is nested too deeply is a gap', () => {
   assert.match(answerOf(atDepth(INPUT_LIMITS.listDepth))?.verdict ?? '', /^Allowed/)
   assert.match(
     dependsOn(atDepth(INPUT_LIMITS.listDepth + 1)) ?? '',
-    /a List in list\.yaml \(nested too deeply: more than 20 levels/,
+    /a List at list\.yaml:1 \(too large: more than 20 levels/,
   )
 })
 

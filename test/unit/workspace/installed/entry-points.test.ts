@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { INPUT_LIMITS } from '../../../../server/src/base/limits.ts'
 import { runSync } from '../../../../server/src/base/task.ts'
+import { describeGap } from '../../../../server/src/cluster/gap.ts'
 import { textOfField } from '../../../../server/src/objects/changed-tree.ts'
 import { createReader } from '../../../../server/src/objects/struct-reader.ts'
 import { fileOfText } from '../../../../server/src/workspace/files/source-file.ts'
@@ -52,7 +53,7 @@ function describe(files: Files, settings?: SnapshotSettings): string[] {
       const isBinding = textOfField(object.root, 'kind') === 'RoleBinding' && optional === undefined
       return isBinding ? `${namespace}/${name}=${role}${object.changedBy === undefined ? '' : '?'}` : []
     })
-    return source === 'entry point' ? `${path}: ${[...bindings, ...gaps.map(({ reason }) => reason)].join(', ')}` : []
+    return source === 'entry point' ? `${path}: ${[...bindings, ...gaps.map(describeGap)].join(', ')}` : []
   })
 }
 
@@ -212,7 +213,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
       'home/kustomization.yaml':
         'resources: [sync.yaml]\nreplacements: [{targets: [{select: {kind: Kustomization}, fieldPaths: [spec.targetNamespace]}]}]',
     },
-    'home: /ada=view?, the changes that home makes to Kustomization flux-system/web',
+    'home: /ada=view?, the changes that home makes to Kustomization flux-system/web (not evaluated)',
   ],
   [
     '"kubeConfig" means another cluster',
@@ -255,7 +256,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'Missing values can change any object',
     release('valuesFrom: [{kind: Secret, name: values}]'),
-    'home: shop/web=default?, the values of HelmRelease shop/web from Secret shop/values',
+    'home: shop/web=default?, the values of HelmRelease shop/web (unknown: Secret shop/values)',
   ],
   [
     '"postRenderers" are patches',
@@ -314,7 +315,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'A chart and a plugin are gaps',
     application(`[{${URL}, path: apps/web}, {repoURL: example.org, chart: db}, {${URL}, path: apps, plugin: {}}]`),
-    'home: shop/ada=view, the chart of Application web (not in these files), the objects of Application web (a plugin builds them)',
+    'home: shop/ada=view, the chart of Application web (not downloaded), the objects of Application web (not evaluated: its plugin)',
   ],
   [
     'A URL with many paths that exist is this repository, even if the one path of another contains its object',
@@ -325,12 +326,12 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
         argo('team', '[{repoURL: "https://example.com/team.git", path: home}]'),
       ),
     },
-    'home: shop/a=view, shop/b=view, shop/c=view, shop/d=view, the objects of Application team (its source seems to be another repository)',
+    'home: shop/a=view, shop/b=view, shop/c=view, shop/d=view, the objects of Application team (the source is not in these files: it seems to be another repository)',
   ],
   [
     'Without a proof, only the URL with the most paths is this repository',
     { ...APP, 'root.yaml': argo('root', 'path: home'), 'home/all.yaml': join(argo('web', 'path: apps/web'), OTHER) },
-    'root.yaml: shop/ada=view, the objects of Application other (its source seems to be another repository)',
+    'root.yaml: shop/ada=view, the objects of Application other (the source is not in these files: it seems to be another repository)',
   ],
   ['In a tie, none is', { ...APP, 'home/all.yaml': join(argo('web', 'path: apps/web'), OTHER) }],
   [
@@ -346,7 +347,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'Their other settings are a gap',
     application('path: apps/web', { ...OVERLAY, 'apps/web/.argocd-source.yaml': 'kustomize: {namespace: a}' }),
-    'home: the objects of Application web (.argocd-source.yaml changes them)',
+    'home: the objects of Application web (not evaluated: the settings in .argocd-source.yaml)',
   ],
   [
     'Values can come from a generator',
@@ -365,7 +366,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'They are unknown if its file is missing',
     generating(FROM_FILE),
-    'home: shop/web=default?, the values of HelmRelease shop/web from ConfigMap shop/values',
+    'home: shop/web=default?, the values of HelmRelease shop/web (unknown: ConfigMap shop/values)',
   ],
   [
     'Variables can come from merged literals and envs',
@@ -426,7 +427,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'Other generators are gaps',
     set(`${FOLDERS}, {pullRequest: {}}`, '{{path.basename}}', '{{path}}'),
-    'home: a/ada=view, b/ada=view, the objects of ApplicationSet teams (the generator "pullRequest" cannot be computed from these files)',
+    'home: a/ada=view, b/ada=view, the objects of ApplicationSet teams (not evaluated: the generator "pullRequest" cannot be computed from these files)',
   ],
 
   [
@@ -478,7 +479,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
         flux('same', './apps/web', '', 'same'),
       ),
     },
-    'clusters/dev: dev/ada=view, /ada=view, the objects of Kustomization flux-system/other (its source seems to be another repository)',
+    'clusters/dev: dev/ada=view, /ada=view, the objects of Kustomization flux-system/other (the source is not in these files: it seems to be another repository)',
   ],
   [
     'The root is a folder above the object',
@@ -561,7 +562,7 @@ test('Endless names end in a gap', () => {
     'home/kustomization.yaml': 'resources: [sync.yaml]',
     'home/sync.yaml': flux('"a${v}"', './home', 'postBuild:\n  substitute:\n    v: x${v}'),
   }
-  assert.match(describe(endless).join(), /too many to follow/)
+  assert.match(describe(endless).join(), /too large: more than 50 levels of applications/)
 })
 
 test.runIf(isThorough)('Huge fan-out ends in a gap', () => {
@@ -578,10 +579,13 @@ test.runIf(isThorough)('Huge fan-out ends in a gap', () => {
     'level2/a.yaml': many(2),
     'level3/a.yaml': binding(),
   }
-  assert.match(describe(levels).join(), /too many to follow/)
+  assert.match(describe(levels).join(), /too large: more than 50 levels of applications/)
   const list = `{list: {elements: [${'{a: b},'.repeat(1000)}]}}`
   const matrix = `{matrix: {generators: [${list}, ${list}]}}`
-  assert.match(describe(set(`${FOLDERS}, ${matrix}`, '{{path.basename}}', '{{path}}')).join(), /too many to follow/)
+  assert.match(
+    describe(set(`${FOLDERS}, ${matrix}`, '{{path.basename}}', '{{path}}')).join(),
+    /too large: more than 50 levels of applications/,
+  )
 })
 
 test('Values above the limit are unknown', () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { runSync } from '../../../../server/src/base/task.ts'
+import { describeGap } from '../../../../server/src/cluster/gap.ts'
 import { hasUnknownChanges } from '../../../../server/src/objects/object.ts'
 import { fileOfText } from '../../../../server/src/workspace/files/source-file.ts'
 import { createSnapshot } from '../../../../server/src/workspace/snapshot/snapshot.ts'
@@ -27,7 +28,7 @@ function build({ texts }: OverlayProject) {
   return {
     manifests: known.map((object): Manifest => JSON.parse(JSON.stringify(nodeToValue(object.root)))),
     gaps: [
-      ...target.gaps.map(({ reason }) => reason),
+      ...target.gaps.map(describeGap),
       ...objects.filter(hasUnknownChanges).map(({ kind }) => `a changed ${kind}`),
     ],
   }
