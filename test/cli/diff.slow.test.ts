@@ -122,12 +122,12 @@ const changes: [name: string, script: string, output: RegExp][] = [
   [
     'a new large file',
     'head -c 60000000 /dev/zero > big.json; whichrule diff',
-    /\? big\.json\b.*\n.*larger than.*\n\n1 change/,
+    /\? big\.json {2}adds .*\n.*larger than.*\n\n1 change/,
   ],
   [
     'a changed large file',
     'head -c 60000000 /dev/zero > big.json; commit; echo >> big.json; whichrule diff',
-    /\? big\.json\b.*\n.*(?:too large|larger than)/,
+    /\? big\.json\b.*\n.*too large/,
   ],
   ['a missing blob of an unchanged file', 'lose app/a.yaml; whichrule diff', SAME],
   ['a missing blob that cannot matter', 'put main.go x; commit; lose main.go; whichrule diff', SAME],

@@ -54,5 +54,5 @@ test('a search that stops at its limit says so', () => {
   assert(messages.some(message => message.includes('too many requests')))
   const { audit, notCompared } = diff([tangled('Request')], [tangled('None')])
   assert.deepEqual(audit, [])
-  assert.match(notCompared[0]?.reason ?? '', /too different/)
+  assert.match(notCompared[0]?.reason ?? '', /too large: too many requests are logged differently/)
 })

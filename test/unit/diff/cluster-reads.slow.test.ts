@@ -62,7 +62,7 @@ describe('a change that depends on the cluster is not compared', () => {
     ],
     ['the account of a workload', { [POD]: pod(`{{ ternary "admin" "web" ${HAS_API} }}`, 'a') }],
   ])('%s', (_, changes, before = {}) =>
-    assert.match(summarize(before, changes).join('\n'), /^\S+:\d+, which depends on other values or on the cluster$/),
+    assert.match(summarize(before, changes).join('\n'), /^\S+:\d+ \(unknown: other values or the cluster\)$/),
   )
 
   test.each<[string, Files, Files?]>([
@@ -82,7 +82,7 @@ describe('a change that depends on the cluster is not compared', () => {
   ])('%s is also compared with the API', (_, changes, before = {}) =>
     assert.match(
       summarize(before, changes).join('\n'),
-      /^\+secrets\n\+pods\n\S+:\d+, which depends on other values or on the cluster$/,
+      /^\+secrets\n\+pods\n\S+:\d+ \(unknown: other values or the cluster\)$/,
     ),
   )
 })

@@ -252,7 +252,7 @@ test('a patch for remote resources is not compared, but an image tag next to the
   const before = { 'kustomization.yaml': kustomization('a'), 'patch.yaml': role('') }
   assert.deepEqual(summaryOf(compare(before, { 'kustomization.yaml': kustomization('b') })), [])
   assert.deepEqual(compare(before, { 'patch.yaml': role(SECRETS) }).notCompared.map(describeOmission), [
-    'patch.yaml:6 XXX',
+    'patch.yaml:6 changes patch.yaml for https://example.com/web.yaml | The source is not downloaded',
   ])
 })
 

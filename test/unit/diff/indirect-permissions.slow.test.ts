@@ -208,6 +208,8 @@ describe('a rule with many permissions', () => {
     const inNamespace = (i: number) =>
       bindingTo(ALICE, 'r', `b, namespace: n${i}`).replace('ClusterRoleBinding', 'RoleBinding')
     const diff = diffAfter({}, { 'a.yaml': `${role('r', large)}---\n${many(50, inNamespace, '---\n')}` })
-    expect(diff.notCompared).toMatchObject([{ reason: expect.stringContaining('further permissions') }])
+    expect(diff.notCompared).toMatchObject([
+      { why: 'over-limit', message: expect.stringContaining('too many permissions') },
+    ])
   }, 60_000)
 })

@@ -86,7 +86,7 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
   'a DNS name without a dns rule': [
     egress('toEndpoints: [{}]'),
     NAMES,
-    '- toFQDNs: [{ matchName: example # Changed, but not compared ? toFQDNs of CiliumNetworkPolicy shop/web (no dns rule in these files)',
+    '- toFQDNs: [{ matchName: example # ? changes CiliumNetworkPolicy shop/web | The dns rule that toFQDNs needs is not in these files.',
   ],
   'a DNS name next to a range with other ports': [
     egress(DNS, "{ toCIDR: [10.0.0.0/8], toPorts: [{ ports: [{ port: '22' }] }] }"),
@@ -101,14 +101,18 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
   'a filter of requests': [
     egress(DNS),
     egress(DNS.replace("'*'", 'example.com')),
-    '- { toEndpoints: [{}], toPorts:  # Changed, but not compared ? the layer 7 rules of CiliumNetworkPolicy shop/web',
+    '- { toEndpoints: [{}], toPorts:  # ? changes the layer 7 rules of CiliumNetworkPolicy shop/web | Whichrule does not evaluate layer 7 rules.',
   ],
   'a policy that Cilium rejects': [
     '',
     egress('{ toEndpoints: [{}], toCIDR: [10.0.0.0/8] }'),
-    'apiVersion: cilium.io/v2 # Changed, but not compared ? CiliumNetworkPolicy shop/web (Cilium rejects it, because a rule has both toEndpoints and toCIDR)',
+    'apiVersion: cilium.io/v2 # ? adds CiliumNetworkPolicy shop/web | Cilium rejects it: a rule has both toEndpoints and toCIDR. "whichrule check" shows the error.',
   ],
-  "the pod's node, which always reaches it": [ISOLATED, ISOLATED + cilium('db', 'ingress', 'fromEntities: [host]')],
+  "the pod's node, which always reaches it": [
+    ISOLATED,
+    ISOLATED + cilium('db', 'ingress', 'fromEntities: [host]'),
+    'apiVersion: cilium.io/v2 # ? adds CiliumNetworkPolicy shop/db | These files show no effect.',
+  ],
   'the dns rule in another policy': [
     NAMES,
     NAMES + egress(DNS).replace('name: web', 'name: dns'),
@@ -149,7 +153,7 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
     BY_ACCOUNT + workload('shop/job'),
     BY_ACCOUNT + workload('shop/job', 'serviceAccountName: job'),
     'serviceAccountName: job # shop/db + from shop/job on every port',
-    'serviceAccountName: job # Changed, but not compared ? what Deployment shop/job can do as ServiceAccount job, which may have bindings outside of these files',
+    'serviceAccountName: job # ? changes Deployment shop/job, as ServiceAccount job | These files do not show whether that account has bindings elsewhere. Check that in the cluster.',
   ],
   'the first policy of Cilium': [
     TO_ANY_ADDRESS,
@@ -172,7 +176,9 @@ it.each([
   ['other clusters', TO_CLUSTER, egress('toEntities: [cluster-mesh]'), 'other clusters'],
 ])('what is unknown in a Cilium policy is not compared: %s', (_, before, after, expected) => {
   const lines = linesOf(diffAfter({ 'pods.yaml': PODS, 'a.yaml': before }, { 'a.yaml': after }))
-  const matching = lines.filter(line => line.includes('not compared') && line.includes(expected))
+  const matching = lines.filter(
+    line => line.includes('? changes CiliumNetworkPolicy shop/web |') && line.includes(expected),
+  )
   assert.equal(matching.length, 1, lines.join('\n'))
 })
 

@@ -68,15 +68,13 @@ it.each<[string, Files, Files, string[]]>([
     'another version of a remote chart',
     { 'a.yaml': release('1.0.0') },
     { 'a.yaml': release('2.0.0') },
-    [
-      'a.yaml:6 Changed, but not compared ? the chart of HelmRelease shop/cache (not in these files): version 1.0.0 → 2.0.0',
-    ],
+    ['a.yaml:6 ? changes chart cache: version 1.0.0 → 2.0.0 | The chart is not in these files.'],
   ],
   [
     'a policy of Calico',
     { 'a.yaml': calico('db') },
     { 'a.yaml': calico('web') },
-    ['a.yaml:5 Changed, but not compared ? NetworkPolicy shop/db'],
+    ['a.yaml:5 ? changes NetworkPolicy shop/db | Whichrule does not evaluate this kind of policy.'],
   ],
   [
     'a binding to an unknown role',
@@ -90,7 +88,7 @@ it.each<[string, Files, Files, string[]]>([
     { 'a/role.yaml': role('') },
     [
       'a/role.yaml:4 ServiceAccount shop/web, in shop - get on pods',
-      'a/role.yaml:4 Changed, but not compared ? Role shop/reader, which kube-apiserver rejects, so it counts as missing. "whichrule check" shows why',
+      'a/role.yaml:4 ? changes Role shop/reader | kube-apiserver rejects it: it counts as missing. "whichrule check" shows the error.',
     ],
   ],
   ['a removed workload', NETWORK, { 'web.yaml': null }, ['web.yaml:3 shop/web - the workload']],
@@ -246,7 +244,7 @@ it.each<[string, Files, Files, object[]]>([
     'an account that no file has',
     NETWORK,
     { 'web.yaml': pod('web').replace('spec: {', 'spec: { serviceAccountName: admin,') },
-    [{ reason: 'what Pod shop/web can do as ServiceAccount admin, which may have bindings outside of these files' }],
+    [{ reason: 'Pod shop/web, as ServiceAccount admin (unknown: whether that account has bindings elsewhere)' }],
   ],
   ['a syntax error', ACCESS, { 'a/binding.yaml': `${binding()}\t- "a\n` }, [{ isError: true }]],
 ])('lists what is not compared for %s', (_, before, edits, notCompared) => {

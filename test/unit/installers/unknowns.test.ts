@@ -146,10 +146,14 @@ describe('Terraform', () => {
     '"y: «1¦2»\\nx:\\n  ${var.a}: 1"',
   ])('a diff ignores %s', edit => expect(isChange(readValues, edit)).toBe(false))
 
-  test('a broken file is named even if it is too long to locate the error', () => {
+  test('the variables stay unknown if a broken file is too long to locate its error', () => {
     const text = `# ${'a'.repeat(INPUT_LIMITS.hclErrorLength)}\na = = 1\n`
-    const plans = readFiles({ 'main.tf': release('yamlencode({ x = var.a })'), 'terraform.tfvars': text })
-    expect(listUnknowns(plans).map(summarize)).toContainEqual(expect.stringMatching(/^terraform.tfvars .* invalid/))
+    const plans = readFiles({
+      'main.tf': release('yamlencode({ x = var.a })'),
+      'variables.tf': 'variable "a" { default = 1 }',
+      'terraform.tfvars': text,
+    })
+    expect(listUnknowns(plans).map(summarize)).toEqual(['var.a | main.tf:5 | x'])
   })
 
   test('each source has its keys', () =>

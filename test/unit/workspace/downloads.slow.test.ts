@@ -203,7 +203,9 @@ test('a source with a variable, or with the scheme of a plugin, cannot be downlo
 
 test('a gap does not show the password in a URL', () => {
   const files = { 'kustomization.yaml': 'resources: ["https://ada:hunter2@example.com/web.yaml?token=hunter2"]' }
-  assert.deepEqual(openWorkspace(textsOf(files)).targets()[0]?.gaps, ['the objects from https://example.com/web.yaml'])
+  assert.deepEqual(openWorkspace(textsOf(files)).targets()[0]?.gaps, [
+    'the objects from https://example.com/web.yaml at kustomization.yaml:1 (not downloaded)',
+  ])
 })
 
 test('a range is an assumption, with the version that it got', () => {
@@ -302,8 +304,9 @@ test('if only one version of a chart is in the cache, its objects do not look ad
     assert.deepEqual(permissions, [])
     assert.deepEqual(
       notCompared.map(({ reason, needsDownload }) => [reason, needsDownload]),
-      [['the chart of HelmRelease shop/web (not in these files): version 2.0.0', true]],
+      [['the chart of HelmRelease shop/web (not downloaded)', true]],
     )
+    assert.match(JSON.stringify(notCompared[0]?.change), /"version":.*"2\.0\.0"/)
   }
 })
 

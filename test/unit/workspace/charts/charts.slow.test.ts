@@ -211,7 +211,7 @@ describe('A template that fails', () => {
   it('is a gap with its line and reason', () => {
     const { allowed, dependsOn } = ask('shop-jobs -> shop-db 5432', failing)
     assert.equal(allowed, 'depends')
-    assert.match(dependsOn.join(), /templates\/policy\.yaml:10: .*port is required/)
+    assert.match(dependsOn.join(), /templates\/policy\.yaml:10 \(not set: port is required\)/)
     assert.match(shopWith(failing).targets()[0]?.gaps.join() ?? '', /port is required/)
   })
   it('does not matter to answers about other kinds', () => {
@@ -301,7 +301,7 @@ it('If the values cannot be read, the answer names the place and does not use th
   assert.deepEqual([allowed, trace], ['depends', []])
   assert.match(
     verdict,
-    /^Depends: These files have nothing about .* chart shop, which cannot be rendered \(values\.yaml:\d: invalid YAML/,
+    /^Depends: These files have nothing about .* chart shop at shop\/values\.yaml:1 \(cannot be rendered: invalid YAML/,
   )
 })
 

@@ -49,12 +49,12 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
   [
     'A resource that was not read can change the answer',
     { 'kustomization.yaml': 'resources: [db.yaml, deny.yaml, large.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
-    'Not read: the objects from large.yaml',
+    'Not read: the objects from large.yaml at kustomization.yaml:1 (not in these files)',
   ],
   [
     'A patch that was not read can change any object',
     { ...APPS, 'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: large.yaml }]' },
-    'Not read: the changes that apps makes to Pod db (the patch large.yaml is not in these files)',
+    'Not read: the changes that apps makes to Pod db at apps/db.yaml:1 (the patch large.yaml is not in these files)',
   ],
   [
     'A patch whose text an editor does not keep can change its target',
@@ -63,7 +63,7 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
       'apps/a.yaml': '',
       'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: a.yaml, target: { name: deny } }]',
     },
-    'Not read: the changes that apps makes to NetworkPolicy deny',
+    'Not read: the changes that apps makes to NetworkPolicy deny at apps/deny.yaml:1 (not evaluated)',
   ],
   ...(['in (a, b)', 'notin (a)'] as const).map((condition, i): (typeof CASES)[number] => [
     `The target of a patch can have a label ${condition}`,
@@ -157,12 +157,12 @@ const CASES: [title: string, files: Record<string, string>, reason: string, note
       'a/kustomization.yaml': 'resources: [db.yaml]\nvars: [{ name: A }]',
       'a/db.yaml': `${POD.replace('app: db', 'app: $(A)')}---\n${DENY}`,
     },
-    'Not read: the changes that a makes to Pod db',
+    'Not read: the changes that a makes to Pod db at a/db.yaml:1 (not evaluated)',
   ],
   [
     'Remote resources can contain policies',
     { 'kustomization.yaml': 'resources: [db.yaml, "github.com/a/b?ref=v1"]', 'db.yaml': POD },
-    'Not read: the objects from github.com/a/b',
+    'Not read: the objects from github.com/a/b at kustomization.yaml:1 (not downloaded)',
   ],
 ]
 
