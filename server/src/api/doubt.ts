@@ -97,7 +97,7 @@ const withMessage = (text: string, message: string | undefined): string => (mess
 
 /** Names what an answer depends on: "the chart of HelmRelease shop/db at apps/db.yaml:7 (not downloaded)". */
 export const formatDoubtedSource = (title: string, { why, about, message }: Doubt, place?: string): string =>
-  `${title}${place === undefined ? '' : ` at ${place}`} (${withMessage(REASONS[why].label(about), message)})`
+  `${place?.startsWith(`${title}:`) ? place : [title, place].filter(Boolean).join(' at ')} (${withMessage(REASONS[why].label(about), message)})`
 
 /** The reasons of many sources, without their details: "not downloaded, or invalid". */
 export function formatDoubtLabels(doubts: readonly Doubt[]): string {

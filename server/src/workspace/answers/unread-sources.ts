@@ -14,8 +14,11 @@ import type { Snapshot } from '../snapshot/snapshot.ts'
 import { toUnknownChangeGap } from '../targets/resource.ts'
 import type { Condition } from './rows.ts'
 
-/** Several releases or rows can have one source. */
-export const distinctGaps = (gaps: readonly Gap[]): Gap[] => distinctBy(gaps, describeGap)
+/** Several releases or rows can have one source, and one error can hide several things. */
+export const distinctGaps = (gaps: readonly Gap[]): Gap[] =>
+  distinctBy(gaps, gap =>
+    gap.origin && gap.message ? `${gap.origin.file.path} ${gap.origin.start} ${gap.message}` : describeGap(gap),
+  )
 
 /**
  * Returns one condition for the gaps, and for the first of `objects` that has an unknown change. A gap is named if

@@ -38,7 +38,9 @@ export function withUnknownValues<T extends Build>(build: T, release: UnknownVal
     ...build,
     resources: build.resources.map(resource => {
       const source = findSource(resource.object.kind)
-      return source ? withUnknownChange(resource, source.title) : resource
+      return source
+        ? withUnknownChange(resource, source.title, source.doubt && { ...source.doubt, origin: source.origin })
+        : resource
     }),
     gaps: [
       ...unknown.map(source => toValuesGap(source, findSource(source.kinds?.[0]) ?? source, release)),

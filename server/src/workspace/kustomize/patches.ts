@@ -1,3 +1,4 @@
+import type { Doubt } from '../../api/doubt.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { textOfField, withTextAt } from '../../objects/changed-tree.ts'
 import type { PatchedValue } from '../../objects/object.ts'
@@ -38,7 +39,7 @@ export function applyPatch(given: Resource, patch: Patch, folder: string): Resou
   if (isSelected && root?.type === 'sequence') return applyOperations(given, root, patch, folder)
   const resource = withPatchRecorded(given, patch, { folder })
   const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
-  if (!isMerge) return withUnknownChange(resource, folder, patch.unreadPath)
+  if (!isMerge) return withUnknownChange(resource, folder, doubtOfPatch(patch.unreadPath))
   const mergeResult = applyMergePatch(resource.object, withWordsAsStrings(root))
   if (!mergeResult || overwritesSharedLabel(resource, root)) return withUnknownChange(resource, folder)
   const sources = { patch, old: { object: resource.object, at: resource.object.path } }
@@ -112,3 +113,6 @@ function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolea
 
 const withPatchedValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
   withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
+
+export const doubtOfPatch = (unreadPath: string | undefined): Doubt | undefined =>
+  unreadPath === undefined ? undefined : { why: 'missing', about: `the patch ${unreadPath}` }

@@ -133,20 +133,26 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
 }
 
 /** Marks a resource as changed in a way that cannot be computed. `folder` names the source of the change. */
-export const withUnknownChange = (resource: Resource, folder: string, unreadPatch?: string): Resource => ({
+export const withUnknownChange = (
+  resource: Resource,
+  folder: string,
+  changeDoubt?: KubernetesObject['changeDoubt'],
+): Resource => ({
   ...resource,
-  object: createKubernetesObject({ ...resource.object, changedBy: folder, unreadPatch }),
+  object: createKubernetesObject({ ...resource.object, changedBy: folder, changeDoubt }),
 })
 
 /** Returns the gap of an object with `changedBy`: "the changes that overlays/dev makes to Role web". */
 export function toUnknownChangeGap(object: KubernetesObject): Gap {
-  const { changedBy = '', unreadPatch, kind } = object
+  const { changedBy = '', changeDoubt, kind } = object
   const title = elidePlaceholders(`${kind} ${readObjectName(object).name}`)
   return {
     id: `changes ${changedBy} ${title}`,
-    title: `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`,
+    title: changeDoubt?.origin
+      ? `the values for ${title}`
+      : `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`,
     subject: title,
-    ...(unreadPatch !== undefined && { why: 'missing', about: `the patch ${unreadPatch}` }),
+    ...changeDoubt,
     cause: { type: 'unsupported', change: { by: changedBy, title } },
     scope: IN_TARGET,
   }
@@ -178,7 +184,7 @@ const unreadGap = memoizeByObject(
     id: `unread ${path}`,
     title: formatFolderTitle(path),
     message: unreadReason,
-    cause: { type: 'unread' },
+    cause: { type: 'unread', path },
     // An unread manifest can contain any object. An unread link to a folder more likely points to build output.
     scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_TARGET,
   }),

@@ -1,5 +1,6 @@
 /** Says what the author did to a source that was not read, and where. */
 
+import type { UncomparedChange } from '../../../api/diff.ts'
 import { joinChanges } from '../../../api/uncompared-change.ts'
 import { isKustomization } from '../../../base/file-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -37,7 +38,7 @@ type GapOmission = Omit<Omission, 'target'>
 /** The source is in both versions, and nothing more is known of its change. */
 export function describeEditedGap(gap: Gap, version: Version, { snapshots, comparison }: Context): GapOmission {
   const place = locateGap(gap, snapshots[version])
-  const namedPaths = gap.cause.type === 'unsupported' ? (gap.cause.paths ?? []) : []
+  const namedPaths = listNamedPaths(gap)
   const hints = [...(place ? [{ ...place, version }] : []), ...namedPaths.map(path => ({ path }))]
   const template = failedTemplateOf(gap)
   const isEdited = place !== undefined && !isFileUnchanged(place.path, snapshots)
@@ -55,6 +56,11 @@ export function describeEditedGap(gap: Gap, version: Version, { snapshots, compa
     hints,
     paths: (owners.length > 0 ? owners : comparison[version]).map(({ files }) => files),
   }
+}
+
+function listNamedPaths({ cause }: Gap): readonly string[] {
+  if (cause.type === 'unread') return cause.path === undefined ? [] : [cause.path]
+  return cause.type === 'unsupported' ? (cause.paths ?? []) : []
 }
 
 /** In a sentence of its own, "it" could also mean the changed file. An error can be far from the changed line. */
@@ -81,8 +87,8 @@ export function describeAddedOrRemovedGap(gap: Gap, version: Version, context: C
     const hints = oldPath === undefined ? edited.hints : [{ path: oldPath, version: 'before' } as const]
     return { ...edited, hints, change: { action: oldPath === undefined ? 'adds' : 'removes', subject } }
   }
-  const path = gap.origin?.file.path
-  if (gap.isUnreadPart && path?.endsWith(subject))
+  const path = gap.isUnreadPart ? gap.origin?.file.path : listNamedPaths(gap)[0]
+  if (path?.endsWith(subject))
     return {
       ...edited,
       isInBaseline: version === 'before',
@@ -90,14 +96,19 @@ export function describeAddedOrRemovedGap(gap: Gap, version: Version, context: C
     }
   if (!isSourceOneSided(gap, version, context)) {
     const isInBaseline = version === 'before' && edited.change.action !== 'removes'
-    return { ...edited, isInBaseline }
+    return { ...edited, isInBaseline, change: { ...edited.change, ...describeVersion(gap, version) } }
   }
   return describeOneSidedSource(gap, version, context)
 }
 
+/** A chart that is not pinned, or whose version is unknown, gets none. */
+function describeVersion({ isChart, inputs = [] }: Gap, version: Version): Pick<UncomparedChange, 'version'> {
+  const text = isChart ? formatVersions(inputs.filter(input => 'text' in input && /\w/.test(input.text))) : ''
+  return text === '' ? {} : { version: { [version]: text } }
+}
+
 function describeOneSidedSource(gap: Gap, version: Version, context: Context): GapOmission {
   const { inputs = [], subject = gap.title } = gap
-  const versions = gap.isChart ? formatVersions(inputs.filter(input => 'text' in input && /\w/.test(input.text))) : ''
   const hasMoved =
     gap.isChart &&
     context.comparison[otherVersion(version)].some(({ gaps }) => gaps.some(otherGap => otherGap.subject === subject))
@@ -108,7 +119,7 @@ function describeOneSidedSource(gap: Gap, version: Version, context: Context): G
     change: {
       action: actionOnVersion(version),
       subject: namespace ? `${subject} in namespace ${elidePlaceholders(namespace)}` : subject,
-      ...(versions !== '' && { version: { [version]: versions } }),
+      ...describeVersion(gap, version),
       ...(setKeys.length > 0 && { setKeys }),
     },
   }
