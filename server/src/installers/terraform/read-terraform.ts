@@ -97,7 +97,7 @@ const nameModule = ({ folder }: Module): string => folder.replace(/.*(?=\bmodule
 
 function listCircumstances(root: Root, { name, callers }: Environment, alias: string): string[] {
   return [
-    ...(isReusable(root) ? [`${nameModule(root.module)} as a module that nothing calls`] : []),
+    ...(isReusable(root) ? [`the use of ${nameModule(root.module)} as a root module`] : []),
     ...(alias === '' ? [] : [`the cluster of the provider alias ${alias}`]),
     ...new Set(
       callers.map(({ path }) => `the command in ${fileNameOfPath(path)} that passes the variables of ${name}`),

@@ -278,8 +278,8 @@ const listConditions = (releases: readonly ResolvedRelease[]): Circumstance[] =>
       origin,
     }))
 
-const listCircumstances = ({ circumstances = [] }: InstallPlan): Circumstance[] =>
-  circumstances.map(title => ({ title, about: 'what the cluster then has' }))
+const listCircumstances = ({ circumstances = [], file }: InstallPlan): Circumstance[] =>
+  circumstances.map(title => ({ title, about: 'what the cluster then has', origin: { file, start: 0, end: 0 } }))
 
 const toGapForDiff = (circumstance: Circumstance): Gap => ({
   ...circumstance,
