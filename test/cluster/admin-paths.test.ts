@@ -64,6 +64,13 @@ const patch = (path: string, body: object): HttpRequest => ({
   headers: { 'Content-Type': 'application/strategic-merge-patch+json' },
 })
 
+const serverSideApply = (path: string, body: object): HttpRequest => ({
+  method: 'PATCH',
+  path: `${path}?fieldManager=test`,
+  body,
+  headers: { 'Content-Type': 'application/apply-patch+yaml' },
+})
+
 /** Only an admin can send this. */
 const ADMIN_REQUEST: HttpRequest = { path: '/api/v1/namespaces/kube-system/secrets' }
 
@@ -97,6 +104,12 @@ const STEPS: Record<string, Step> = {
     rules: [toRule('apps', 'deployments', 'patch', 'web')],
     namespace: 'mill',
     requests: [patch('/apis/apps/v1/namespaces/mill/deployments/web', { spec: { template: { spec: SPEC } } })],
+  },
+  'apply-pod': {
+    rules: [toRule('', 'pods', 'create', 'applied'), toRule('', 'pods', 'patch', 'applied')],
+    namespace: 'mill',
+    requests: [serverSideApply(`${MILL}/pods/applied`, toObject('v1', 'Pod', 'applied', { spec: SPEC }))],
+    needsAll: true,
   },
   token: {
     rules: [toRule('', 'serviceaccounts/token', 'create', 'mover')],
@@ -175,6 +188,36 @@ const STEPS: Record<string, Step> = {
       post(`${MILL}/serviceaccounts/mover/token`, { spec: {} }),
     ],
     needsAll: true,
+  },
+  'apply-binding': {
+    rules: [
+      toRule(RBAC, 'clusterroles', 'bind'),
+      ...['create', 'patch'].map(verb => toRule(RBAC, 'clusterrolebindings', verb, 'applied')),
+    ],
+    requests: [
+      serverSideApply(
+        `/apis/${RBAC}/v1/clusterrolebindings/applied`,
+        toBinding('applied', 'cluster-admin', toUser('apply-binding')),
+      ),
+      ADMIN_REQUEST,
+    ],
+    needsAll: true,
+  },
+  'escalate-new-role': {
+    rules: [
+      ...['create', 'patch', 'escalate'].map(verb => toRule(RBAC, 'roles', verb)),
+      toRule(RBAC, 'rolebindings', 'create'),
+    ],
+    namespace: 'mill',
+    requests: [
+      post(`/apis/${RBAC}/v1/namespaces/mill/roles`, toObject(`${RBAC}/v1`, 'Role', 'empty')),
+      post(`/apis/${RBAC}/v1/namespaces/mill/rolebindings`, {
+        ...toBinding('empty', 'empty', toUser('escalate-new-role'), 'mill'),
+        roleRef: { apiGroup: RBAC, kind: 'Role', name: 'empty' },
+      }),
+      patch(`/apis/${RBAC}/v1/namespaces/mill/roles/empty`, { rules: [toRule('*', '*', '*')] }),
+      post(`${MILL}/serviceaccounts/mover/token`, { spec: {} }),
+    ],
   },
   escalate: {
     rules: [toRule(RBAC, 'clusterroles', 'patch', 'escalate'), toRule(RBAC, 'clusterroles', 'escalate', 'escalate')],

@@ -3,6 +3,7 @@
 import type { AdminStep } from '../../../api/permissions.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { moveToFront } from '../../../base/move-to-front.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { createGrantingRule } from '../../../kubernetes/rule-number.ts'
 import { atEntry } from '../../../yaml/path.ts'
@@ -33,7 +34,7 @@ export function findAdminHolders(index: RbacIndex, cluster: ManifestIndex): Hold
   const paths = listSubjectPaths(graph)
   const certainPaths = paths.filter(({ isCertain, step }) => isCertain && !isAdminStep(step))
   return {
-    holders: paths.flatMap(toHolder),
+    holders: moveToFront(paths, ({ isShown }) => isShown).flatMap(toHolder),
     byDefault: [`Group ${MASTERS} is cluster-admin`],
     dependsOn: [],
     notes: [

@@ -6,14 +6,14 @@ import { formatNamespaceName } from '../../../shared/quoting.ts'
 import { MASTERS } from '../../evaluate/decide.ts'
 import { GOAL, toEntranceKey } from './entrances.ts'
 import { type HeldPermission, isHeldEverywhere } from './held-permissions.ts'
-import { createStep, listHeldNames, type Step, type StepContext, type StepLister } from './step.ts'
+import { listNamedCreations } from './named-creations.ts'
+import { createStep, listHeldNames, type Step, type StepContext, type StepLister, UNSEEN } from './step.ts'
 
 const ENFORCED_LEVEL = 'pod-security.kubernetes.io/enforce'
 
 /** Any account may have a path if its binding is in a source that was not read, or if a template names it. */
 function listUnknownAccountSteps(held: HeldPermission, { cluster }: StepContext): Step[] {
   const templated = 'use an account that a template fills in'
-  const unread = 'use an account from a source that was not read'
   return [
     ...Array.from(new Set([held.namespace, '']), namespace =>
       createStep(
@@ -24,7 +24,7 @@ function listUnknownAccountSteps(held: HeldPermission, { cluster }: StepContext)
       ),
     ),
     ...(mayBeInGap(cluster, ['ClusterRoleBinding'], held.namespace)
-      ? [createStep([held], GOAL, () => unread, unread)]
+      ? [createStep([held], GOAL, () => UNSEEN.account, UNSEEN.account)]
       : []),
   ]
 }
@@ -48,7 +48,6 @@ function listPrivilegedPodSteps(held: HeldPermission, { cluster, find }: StepCon
 export const listWorkloadSteps: StepLister = (held, _, context) => {
   const { namespace, resource } = held
   const anyAccount = toEntranceKey('account', namespace)
-  const unseen = 'change a workload that no file shows'
   const steps =
     held.verb === 'create'
       ? [createStep([held], anyAccount, account => `run a pod as ${account}`)]
@@ -60,7 +59,7 @@ export const listWorkloadSteps: StepLister = (held, _, context) => {
               (account, workload) => `run ${workload} as ${account}`,
             ),
           ),
-          createStep([held], anyAccount, account => `${unseen}, and run it as ${account}`, unseen),
+          createStep([held], anyAccount, account => `${UNSEEN.workload}, and run it as ${account}`, UNSEEN.workload),
         ]
   return [...steps, ...listPrivilegedPodSteps(held, context), ...listUnknownAccountSteps(held, context)]
 }
@@ -76,7 +75,6 @@ export const listPodSteps: StepLister = (held, { step }, context) => {
   const podNames = isByNode ? names.filter(name => name === '') : names
   const workloadNames = podNames.flatMap(name => Array.from(name.matchAll(/-/g), ({ index }) => name.slice(0, index)))
   const unnamed = 'use a pod whose name or node the files do not show'
-  const unseen = 'use a pod that no file shows'
   const node = 'reach a node through a pod that has access to it'
   const toPod = (name: string, possibility?: string) =>
     createStep([held], toEntranceKey('pod', namespace, name), useToken, possibility)
@@ -84,7 +82,12 @@ export const listPodSteps: StepLister = (held, { step }, context) => {
     ...podNames.map(name => toPod(name, isAttach ? 'send input to a running container' : undefined)),
     ...(isByNode ? [toPod('', unnamed)] : []),
     ...workloadNames.map(name => createStep([held], toEntranceKey('pod of', namespace, name), useToken, unnamed)),
-    createStep([held], toEntranceKey('unseen pod', namespace), account => `use a pod that runs as ${account}`, unseen),
+    createStep(
+      [held],
+      toEntranceKey('unseen pod', namespace),
+      account => `use a pod that runs as ${account}`,
+      UNSEEN.pod,
+    ),
     createStep(
       [held],
       toEntranceKey('pod with node access', namespace),
@@ -109,7 +112,8 @@ export const listSecretSteps: StepLister = (held, _, context) => {
   const names = listHeldNames(held)
   const isForAll = names.includes('')
   const create = context.find({ group: '', resource: 'secrets', verbs: ['create'], name: '' }, namespace)
-  const unseen = 'read a token Secret that no file shows'
+  const ifNew = 'create a token Secret, unless a Secret already has the name'
+  const createAndRead = (account: string) => `create and read a Secret with the token of ${account}`
   const readUnseen = (account: string) => `read a token of ${account}, if a Secret has one`
   return [
     ...names.map(name =>
@@ -123,11 +127,19 @@ export const listSecretSteps: StepLister = (held, _, context) => {
       createStep(
         [held, further],
         toEntranceKey('account', namespace || further.namespace),
-        account => `create and read a Secret with the token of ${account}`,
-        isForAll ? undefined : 'create a token Secret, unless a Secret already has the name',
+        createAndRead,
+        isForAll ? undefined : ifNew,
       ),
     ),
-    ...(isForAll ? [createStep([held], toEntranceKey('account', namespace), readUnseen, unseen)] : []),
+    ...listNamedCreations(context, '', 'secrets', namespace).map(applied =>
+      createStep(
+        [applied.create, applied.patch],
+        toEntranceKey('account', applied.create.namespace),
+        createAndRead,
+        ifNew,
+      ),
+    ),
+    ...(isForAll ? [createStep([held], toEntranceKey('account', namespace), readUnseen, UNSEEN.secret)] : []),
     ...listUnknownAccountSteps(held, context),
   ]
 }

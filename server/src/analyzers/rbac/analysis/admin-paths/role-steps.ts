@@ -7,7 +7,8 @@ import { RBAC_GROUP } from '../../model/names.ts'
 import { GOAL, toEntranceKey } from './entrances.ts'
 import { EACH_NAMESPACE, type HeldPermission, isHeldEverywhere } from './held-permissions.ts'
 import type { Identity } from './identities.ts'
-import { createStep, listHeldNames, type Step, type StepContext, type StepLister } from './step.ts'
+import { listNamedCreations } from './named-creations.ts'
+import { createStep, listHeldNames, type Step, type StepContext, type StepLister, UNSEEN } from './step.ts'
 
 const CLUSTER_ADMIN = { kind: 'ClusterRole', name: 'cluster-admin' }
 
@@ -33,24 +34,45 @@ function toGainStep({ permissions, role, namespace, what, possibility }: Gain, {
   return { ...createStep(permissions, toEntranceKey('identity', '', gains.holder), describe, possibility), gains }
 }
 
+/** Whether the files have this binding, or Kubernetes may create it. */
+const mayBindingExist = ({ resource, namespace }: HeldPermission, name: string, { bindings }: RbacIndex): boolean =>
+  name.startsWith('system:') ||
+  bindings.some(
+    binding =>
+      toResource(binding.model.kind) === resource &&
+      binding.model.metadata.name === name &&
+      ['', binding.namespace].includes(namespace),
+  )
+
 /** Lists the ways to write a binding, each with the namespace in which the binding grants its role. */
-function listBindingWriters(held: HeldPermission, roleName: string, { find, index }: StepContext) {
+function listBindingWriters(held: HeldPermission, roleName: string, context: StepContext) {
+  const { find, index } = context
+  const toWriter = (scope: string, ...writers: [HeldPermission, ...HeldPermission[]]) => {
+    const [{ resource, namespace }] = writers
+    if (resource === 'rolebindings') return { writers, namespace: scope || namespace || EACH_NAMESPACE }
+    return held.resource === 'clusterroles' && [held, ...writers].every(isHeldEverywhere)
+      ? { writers, namespace: '' }
+      : []
+  }
   const listWriters = (resource: string, verbs: readonly string[], name?: string, scope = held.namespace) =>
-    find({ group: RBAC_GROUP, resource, verbs, ...(name !== undefined && { name }) }, scope).flatMap(writer => {
-      if (resource === 'rolebindings') return { writer, namespace: scope || writer.namespace || EACH_NAMESPACE }
-      return held.resource === 'clusterroles' && [held, writer].every(isHeldEverywhere) ? { writer, namespace: '' } : []
-    })
+    find({ group: RBAC_GROUP, resource, verbs, ...(name !== undefined && { name }) }, scope).flatMap(writer =>
+      toWriter(scope, writer),
+    )
   const resources = ['clusterrolebindings', 'rolebindings']
   // The role of a binding is immutable. Every cluster has a ClusterRoleBinding that is named after cluster-admin.
   const certain = [
     ...(roleName === CLUSTER_ADMIN.name ? listWriters('clusterrolebindings', CHANGE, roleName) : []),
     ...resources.flatMap(resource => listWriters(resource, ['create'], '')),
+    ...resources
+      .flatMap(resource => listNamedCreations(context, RBAC_GROUP, resource, held.namespace))
+      .filter(({ create, name }) => !mayBindingExist(create, name, index))
+      .flatMap(({ create, patch }) => toWriter(held.namespace, create, patch)),
     ...index.bindings
       .filter(({ model: { roleRef } }) => roleRef.name === roleName && toResource(roleRef.kind) === held.resource)
       .filter(({ namespace }) => ['', namespace].includes(held.namespace))
       .flatMap(({ model, namespace }) => listWriters(toResource(model.kind), CHANGE, model.metadata.name, namespace)),
-  ].sort((a, b) => Number(a.writer.verb !== 'create') - Number(b.writer.verb !== 'create'))
-  const possibility = 'join a binding that no file shows'
+  ].sort((a, b) => Number(a.writers[0].verb !== 'create') - Number(b.writers[0].verb !== 'create'))
+  const possibility = UNSEEN.binding
   return [
     ...certain.map(each => ({ ...each, possibility: undefined })),
     ...resources.flatMap(resource => listWriters(resource, CHANGE)).map(each => ({ ...each, possibility })),
@@ -59,8 +81,8 @@ function listBindingWriters(held: HeldPermission, roleName: string, { find, inde
 
 export const listBindSteps: StepLister = (held, _, context) =>
   listHeldNames(held).flatMap(name =>
-    listBindingWriters(held, name || CLUSTER_ADMIN.name, context).flatMap(({ writer, namespace, possibility }) => {
-      const gain = { permissions: [held, writer] as const, namespace, possibility }
+    listBindingWriters(held, name || CLUSTER_ADMIN.name, context).flatMap(({ writers, namespace, possibility }) => {
+      const gain = { permissions: [held, ...writers] as const, namespace, possibility }
       if (held.resource === 'roles') return listRoleGains(gain, name, context).map(each => toGainStep(each, context))
       const role = { kind: 'ClusterRole', name: name || CLUSTER_ADMIN.name }
       return toGainStep({ ...gain, role, what: `bind ClusterRole ${role.name}` }, context)
@@ -90,6 +112,28 @@ function listRoleGains(gain: Omit<Gain, 'role' | 'what'>, name: string, { find, 
     }))
 }
 
+/** Binding an empty Role needs no "bind". With escalate, the identity fills the Role afterwards. */
+function listNewRoleGains(held: HeldPermission, { find }: StepContext): Gain[] {
+  if (held.resource !== 'roles' || !listHeldNames(held).includes('')) return []
+  const findNext = (resource: string, verbs: readonly string[], namespace: string) =>
+    find({ group: RBAC_GROUP, resource, verbs, name: '' }, namespace).map(next => ({
+      next,
+      scope: namespace || next.namespace,
+    }))
+  return findNext('roles', ['create'], held.namespace).flatMap(create =>
+    findNext('roles', CHANGE, create.scope).flatMap(change =>
+      findNext('rolebindings', ['create'], change.scope).map(
+        (bind): Gain => ({
+          permissions: [held, create.next, change.next, bind.next],
+          role: CLUSTER_ADMIN,
+          namespace: bind.scope || EACH_NAMESPACE,
+          what: 'bind a new, empty Role and then add every permission to it',
+        }),
+      ),
+    ),
+  )
+}
+
 /** The identity adds permissions to a role that it has. A new role only helps if something binds or aggregates it. */
 export const listEscalateSteps: StepLister = (held, _, context) => {
   const { resource } = held
@@ -110,7 +154,7 @@ export const listEscalateSteps: StepLister = (held, _, context) => {
       what: `add every permission to its own ${kind}`,
     }))
   })
-  const possibility = 'add permissions to a role that is bound or aggregated outside of these files'
+  const possibility = UNSEEN.boundRole
   const ofOtherRoles = findWriters(['create', ...CHANGE], held.namespace).map(
     (writer): Gain => ({
       permissions: [held, writer],
@@ -120,7 +164,7 @@ export const listEscalateSteps: StepLister = (held, _, context) => {
       possibility,
     }),
   )
-  return [...ofOwnRoles, ...ofOtherRoles].map(gain => toGainStep(gain, context))
+  return [...ofOwnRoles, ...listNewRoleGains(held, context), ...ofOtherRoles].map(gain => toGainStep(gain, context))
 }
 
 /**

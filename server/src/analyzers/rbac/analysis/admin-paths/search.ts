@@ -8,9 +8,10 @@ import type { IndexedBinding } from '../../model/model.ts'
 import { createEntranceLister, type Entrance, GOAL, listNodeEntrances } from './entrances.ts'
 import { createPermissionFinder } from './held-permissions.ts'
 import { type Identity, listIdentities } from './identities.ts'
+import { createJointStepLister } from './joint-steps.ts'
 import { createRoleGainers } from './role-steps.ts'
 import { createFolderDoubtFinder, type FindFolderDoubt, isOnlyAcrossFolders } from './separate-folders.ts'
-import type { Step } from './step.ts'
+import { isShownStep, type Step } from './step.ts'
 import { isAdminStep, listSteps } from './steps.ts'
 
 /** The first step of a path, and the rest of that path. */
@@ -21,6 +22,8 @@ export interface AdminPath {
   rest: AdminPath | undefined
   /** No step is only possible. */
   isCertain: boolean
+  /** No step rests on an object that the files do not show. */
+  isShown: boolean
 }
 
 export const listPathLinks = (path: AdminPath): AdminPath[] => {
@@ -29,7 +32,7 @@ export const listPathLinks = (path: AdminPath): AdminPath[] => {
   return links
 }
 
-/** Returns the best path of any identity: a certain one if there is one, and then the shortest. */
+/** Returns the best path of any identity: a certain one if there is one, then one that the files show, and then the shortest. */
 type FindPath = (identity: Identity, furtherSteps?: readonly Step[]) => AdminPath | undefined
 
 export interface PathGraph {
@@ -51,18 +54,31 @@ export function createPathGraph(index: RbacIndex, cluster: ManifestIndex): PathG
   const identities = listIdentities(index, cluster)
   const listed = new Set(identities)
   const createGainer = createRoleGainers(index)
-  const computeSteps = (identity: Identity) => {
-    const { grants } = identity
-    return listSteps({ index, cluster, grants, find: createPermissionFinder(grants), withRole: createGainer(identity) })
-  }
-  const allStepsOf = memoizeByObject(computeSteps)
+  const computeSteps = (identity: Identity, grants: Identity['grants']) =>
+    listSteps({
+      index,
+      cluster,
+      grants,
+      find: createPermissionFinder(grants),
+      withRole: createGainer({ ...identity, grants }),
+    })
+  const allStepsOf = memoizeByObject((identity: Identity) => computeSteps(identity, identity.grants))
   const findDoubt = createFolderDoubtFinder(cluster)
   const entrances = once(() => ({ ...createEntranceLister(cluster), ofNodes: listNodeEntrances(cluster) }))
+  const entrancesOf = (identity: Identity) => [
+    ...entrances().ofIdentity(identity),
+    ...(identity.namespace === undefined ? [] : entrances().ofNamespace(identity.namespace)),
+  ]
   function searchWithout(bindings: ReadonlySet<IndexedBinding>): FindPath {
-    const stepsOf = memoizeByObject((identity: Identity) => {
-      const grants = identity.grants.filter(({ bound }) => !bound || !bindings.has(bound.binding))
-      return grants.length < identity.grants.length ? computeSteps({ ...identity, grants }) : allStepsOf(identity)
+    const grantsOf = ({ grants }: Identity) => grants.filter(({ bound }) => !bound || !bindings.has(bound.binding))
+    const ownStepsOf = memoizeByObject((identity: Identity) => {
+      const grants = grantsOf(identity)
+      return grants.length < identity.grants.length ? computeSteps(identity, grants) : allStepsOf(identity)
     })
+    const stepsWith = (identity: Identity, partner: Identity) =>
+      computeSteps(identity, [identity, partner].flatMap(grantsOf))
+    const listJointSteps = createJointStepLister({ identities, stepsOf: ownStepsOf, stepsWith, entrancesOf })
+    const stepsOf = memoizeByObject((identity: Identity) => [...ownStepsOf(identity), ...listJointSteps(identity)])
     const searchFor = (subjects: readonly Identity[]) => openEntrances(subjects, stepsOf, entrances(), findDoubt)
     const search = once(() => searchFor(identities))
     return (identity, furtherSteps = []) => {
@@ -88,10 +104,11 @@ function choosePath(
     if (!entrance) continue
     const step = (rest && listedStep.possibility === undefined && findDoubt(listedStep, rest)) || listedStep
     const isCertain = step.possibility === undefined && (rest?.isCertain ?? true)
-    const doubt = Number(!isCertain) + Number(!isOnlyAcrossFolders({ step, rest }))
+    const isShown = isShownStep(step) && (rest?.isShown ?? true)
+    const doubt = Number(!isCertain) + Number(!isOnlyAcrossFolders({ step, rest })) + Number(!isShown)
     // Of two steps through the same entrance, the one with fewer permissions is easier to follow.
     const rank = isAdminStep(step) ? -1 : order + doubt * open.size + Number(step.permissions.length > 1) / 2
-    if (rank < (best?.rank ?? Infinity)) best = { identity, step, entrance, rest, isCertain, rank }
+    if (rank < (best?.rank ?? Infinity)) best = { identity, step, entrance, rest, isCertain, isShown, rank }
   }
   return best
 }
@@ -99,7 +116,7 @@ function choosePath(
 /** Among the identities with equally long paths, admins are preferred, and then the subjects in the files. */
 const rankInLevel = ({ step }: AdminPath): number => Number(!isAdminStep(step)) * 2 + Number(!step.grant.bound)
 
-/** Opens the entrances of all identities that have a path: first those with a certain path, and then the others. */
+/** Opens the entrances of all identities that have a path: first the certain paths, then those that the files show, and then the others. */
 function openEntrances(
   subjects: readonly Identity[],
   stepsOf: (identity: Identity) => readonly Step[],
@@ -142,6 +159,7 @@ function openEntrances(
   }
   spread(openAll([{ key: GOAL }]), ({ possibility }) => possibility === undefined)
   openAll(entrances.ofNodes)
+  spread([...open.keys()], isShownStep)
   spread([...open.keys()], () => true)
   return open
 }

@@ -35,6 +35,21 @@ export type StepLister = (held: HeldPermission, row: Escalation, context: StepCo
 
 export const TEMPLATE_POSSIBILITY = 'have permissions that a template fills in'
 
+/** The possibilities that rest on an object which the files do not show. Any other step is the better reason. */
+export const UNSEEN = {
+  account: 'use an account from a source that was not read',
+  role: 'have a role that was not read',
+  workload: 'change a workload that no file shows',
+  pod: 'use a pod that no file shows',
+  secret: 'read a token Secret that no file shows',
+  binding: 'join a binding that no file shows',
+  boundRole: 'add permissions to a role that is bound or aggregated outside of these files',
+}
+
+const UNSEEN_POSSIBILITIES: ReadonlySet<string | undefined> = new Set(Object.values(UNSEEN))
+
+export const isShownStep = ({ possibility }: Step): boolean => !UNSEEN_POSSIBILITIES.has(possibility)
+
 /** Two subjects that a template fills in have the same holder, but can differ. */
 const areHeldTogether = (permissions: readonly HeldPermission[]): boolean =>
   permissions.every(

@@ -7,6 +7,7 @@ import type { RbacIndex } from '../../evaluate/rbac-index.ts'
 import { formatUnknownRole } from '../../evaluate/results.ts'
 import type { PolicyRule } from '../../model/model.ts'
 import {
+  ESCALATIONS,
   type Escalation,
   findEscalations,
   findPossibleEscalations,
@@ -24,6 +25,8 @@ import {
 } from './account-steps.ts'
 import { GOAL } from './entrances.ts'
 import { hasVerbOn, isHeldEverywhere, toHeldPermission } from './held-permissions.ts'
+import { listLoginSteps } from './login-steps.ts'
+import { listNamedCreateRules, listNamedCreations } from './named-creations.ts'
 import { listBindSteps, listEscalateSteps } from './role-steps.ts'
 import {
   createStep,
@@ -32,6 +35,7 @@ import {
   type StepContext,
   type StepLister,
   TEMPLATE_POSSIBILITY,
+  UNSEEN,
 } from './step.ts'
 
 const listAdminSteps: StepLister = held =>
@@ -97,6 +101,29 @@ function listStepsOfGrant(grant: Grant, context: StepContext): Step[] {
     )
 }
 
+const CREATED_RESOURCES = ESCALATIONS.filter(({ step, verbs }) => step && verbs.includes('create')).flatMap(row =>
+  row.resources.filter(resource => isNameless('create', resource)).map(resource => ({ row, resource })),
+)
+
+/** The steps of "create" for an object that server-side apply creates. A workload that the files have is not created again. */
+function listApplySteps(context: StepContext): Step[] {
+  if (!context.grants.some(({ given }) => listNamedCreateRules(given.rules).length > 0)) return []
+  return CREATED_RESOURCES.flatMap(({ row, resource }) =>
+    listNamedCreations(context, row.groups[0] ?? '', resource).flatMap(({ create, patch, name }) => {
+      if (hasEscalationTrait(row, 'cluster') && ![create, patch].every(isHeldEverywhere)) return []
+      const isInFiles = context.cluster
+        .workloadsIn(create.namespace)
+        .some(workload => workload.name === name && `${workload.kind.toLowerCase()}s` === resource)
+      return (STEP_LISTERS[row.step?.type ?? '']?.(create, row, context) ?? []).map(step => {
+        const permissions = [create, patch, ...step.permissions.slice(1)] as const
+        if (!isInFiles || step.possibility) return createStep(permissions, step.to, step.describe, step.possibility)
+        const describe: Step['describe'] = (...names) => `${step.describe(...names)}, if ${name} is deleted first`
+        return createStep(permissions, step.to, describe, 'recreate a workload after it is deleted')
+      })
+    }),
+  )
+}
+
 const mayFillInStep = memoizeByObject((rules: readonly EffectiveRule[]) =>
   rules.some(({ rule }) => rule.incomplete || findPossibleEscalations(rule, '').some(({ step }) => step)),
 )
@@ -105,7 +132,7 @@ function listUnknownRoleSteps(grant: Grant): Step[] {
   const { given, bound } = grant
   const isKnown = given.complete && !hasPlaceholder(bound?.binding.model.roleRef.name ?? '')
   if (isKnown && !mayFillInStep(given.rules)) return []
-  const possibility = given.role ? TEMPLATE_POSSIBILITY : 'have a role that was not read'
+  const possibility = given.role ? TEMPLATE_POSSIBILITY : UNSEEN.role
   const describe = () => `have further permissions in ${given.title}, ${formatUnknownRole(given)}`
   return [{ grant, permissions: [], to: GOAL, possibility, describe }]
 }
@@ -125,6 +152,8 @@ const hasConstrainedVerb = memoizeByObject((rules: readonly EffectiveRule[]) =>
 
 export const listSteps = (context: StepContext): Step[] => [
   ...context.grants.flatMap(grant => listStepsOfGrant(grant, context)),
+  ...listApplySteps(context),
+  ...listLoginSteps(context),
   ...context.grants.flatMap(listUnknownRoleSteps),
   ...listConstrainedImpersonationSteps(context.grants),
 ]
