@@ -4,7 +4,7 @@ import { readRoleName } from '../../analyzers/rbac/reads.ts'
 import { moveToFront } from '../../base/move-to-front.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { isBindingObject } from '../snapshot/declared-participants.ts'
-import { causesRejection, type Mistake } from '../target-selection/admitted.ts'
+import { causesRejection, isInvalidYaml, type Mistake } from '../target-selection/admitted.ts'
 import { canBeSameNamespace } from '../target-selection/contents.ts'
 import { describeEnd } from '../target-selection/policies.ts'
 import type { Query } from '../target-selection/query.ts'
@@ -34,6 +34,22 @@ export function listReadMistakes<T>({ query, admittedIn }: QueryContext<T>, { cl
     ...listMistakesIn(query.type === 'api' ? query.denyingObjects(value) : []),
     ...mistakes.filter(mistake => canHideWhomItIsFor(mistake, isRbac) && mayBeRead(mistake.object)),
   ]
+}
+
+/**
+ * Lists the errors that an answer names although they do not change its result. A search for cluster-admin reads every role, so
+ * it only names those of the user's own objects and of its paths. Invalid YAML stays, because it makes the answer uncertain.
+ */
+export function listNamedMistakes<T>(context: QueryContext<T>, row: Row<T>): Mistake[] {
+  const { query } = context
+  const mistakes = listReadMistakes(context, row)
+  if (!query.followsAccounts || query.type !== 'api') return mistakes
+  const ofUser = new Set(listReadMistakes({ ...context, query: { ...query, followsAccounts: false } }, row))
+  const onPaths = query.decidingObjects(row.value)
+  return mistakes.filter(
+    mistake =>
+      ofUser.has(mistake) || isInvalidYaml(mistake) || onPaths.some(object => isSameObject(object, mistake.object)),
+  )
 }
 
 /** The fields of a spec that say which pods a network policy is for. */
