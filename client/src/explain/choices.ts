@@ -2,6 +2,7 @@ import {
   chooseAnswerResult,
   formatHeadline,
   formatHolderName,
+  formatNoHolders,
   formatSource,
   SIGNS,
 } from '../../../server/src/api/answer-notes.ts'
@@ -64,7 +65,10 @@ function typedChoice(text: string, response: ExplainResult | undefined): Request
 function formatPreview({ text: summary, holders, answers, deciding }: Answers): string {
   if (summary !== undefined) return summary
   if (holders)
-    return listFirstNames([...new Set(holders.holders.map(formatHolderName))]) || `no one in ${formatSource(holders)}`
+    return (
+      listFirstNames([...new Set(holders.holders.map(formatHolderName))]) ||
+      (holders.hasCloudGrants ? formatNoHolders(holders) : `no one in ${formatSource(holders)}`)
+    )
   const verdicts = (answers[deciding]?.explanations ?? []).map(
     explanation =>
       `${SIGNS[chooseAnswerResult(explanation)]} ${formatHeadline(explanation)} · ${formatReason(explanation)}`,

@@ -5,6 +5,7 @@ import {
   formatHolderAddress,
   formatHolderLimit,
   formatNamespace,
+  formatNoHolders,
   formatPassedFilesLines,
   formatSource,
   formatTargetNotes,
@@ -13,6 +14,7 @@ import {
 import type { Holder, Holders } from '../../../server/src/api/permissions.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
+import { capitalize } from '../../../server/src/base/wording.ts'
 import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import type { AllowResult, HoldersResult, Limited, PermissionsResult } from '../../../server/src/lsp/protocol.ts'
 import { answerNotesHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
@@ -76,7 +78,7 @@ export function renderHolders(
     ...[absentObject?.sentence, absentObject?.error].flatMap(text =>
       text ? `<p>${escapeXml(withPeriod(text))}</p>` : [],
     ),
-    mainHtml || `<p>No one, according to ${escapeXml(formatSource(notes))}.</p>`,
+    mainHtml || `<p>${escapeXml(capitalize(formatNoHolders(notes)))}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     forSomeNames.length > 0 ? `<h2>Only some named objects</h2>\n${holdersHtml(forSomeNames)}` : '',
     answerNotesHtml([...(mainHtml ? formatPassedFilesLines(notes) : []), ...notesOf(notes)], notes, canDownload),

@@ -1,5 +1,6 @@
 /** The types of Terraform's resources that Whichrule reads. The hosts use them to decide whether to load the parser. */
 
+import { mayGrantCloudAccess } from './cloud-grants.ts'
 import { isTerraformModuleFile } from './file-names.ts'
 import { memoizeByObject } from './memoize.ts'
 
@@ -43,9 +44,13 @@ export const mayPassChart = (text: string): boolean =>
     .split(/^(?=[a-z])/m)
     .some(block => block.startsWith('module') && REMOTE_SOURCE.test(block) && CHART_ARGUMENT.test(block))
 
-/** Whether a file may define a release or an object. */
+/** Whether a file may define a release, an object or a cloud's grant. */
 export const needsHclParser = memoizeByObject((file: { path: string; text(): string }): boolean => {
   if (!isTerraformModuleFile(file.path)) return false
   const matches = file.text().matchAll(file.path.endsWith('.json') ? IN_JSON : IN_HCL)
-  return Array.from(matches, ([, type = '']) => type).some(isReadResourceType) || mayPassChart(file.text())
+  return (
+    Array.from(matches, ([, type = '']) => type).some(isReadResourceType) ||
+    mayPassChart(file.text()) ||
+    (!file.path.endsWith('.json') && mayGrantCloudAccess(file.text()))
+  )
 })

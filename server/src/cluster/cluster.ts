@@ -6,6 +6,8 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
 import type { AccessObject } from './access.ts'
 import { type AccountUse, readTokenSecret } from './account-use.ts'
+import type { CloudAccess, CloudIdentity } from './cloud-identities.ts'
+import { mergeCloudAccess, readCloudAccess } from './cloud-identities.ts'
 import { findWorkloadOfPod } from './find-workload.ts'
 import type { Gap } from './gap.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
@@ -44,6 +46,7 @@ export interface ClusterPart {
   tokenSecrets: AccountUse[]
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
+  cloudAccess: CloudAccess[]
   gaps?: readonly Gap[]
   isFromLiveCluster?: boolean
   /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
@@ -78,6 +81,8 @@ export interface ManifestIndex {
   tokenSecrets: readonly AccountUse[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
+  /** The IAM roles and users that EKS lets in. */
+  cloudIdentities: readonly CloudIdentity[]
   /** The sources that could not be read, and may contain further objects. */
   gaps: readonly Gap[]
   /** It has the objects of a running cluster. */
@@ -121,6 +126,7 @@ export const EMPTY_PART: ClusterPart = {
   tokenSecrets: [],
   otherPolicies: [],
   definitions: [],
+  cloudAccess: [],
   objectsToReread: [],
 }
 
@@ -146,6 +152,7 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     tokenSecrets: objects.flatMap(object => readTokenSecret(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
     definitions: objects.flatMap(readDefinitions),
+    cloudAccess: objects.flatMap(object => readCloudAccess(object) ?? []),
   }
   const hasResources = Object.values(listsByKind).some((list: readonly unknown[]) => list.length > 0)
   const isFromLiveCluster = objects.some(object => object.isFromLiveCluster)
@@ -205,6 +212,7 @@ export function buildManifestIndex(
     tokenSecrets: collect(part => part.tokenSecrets),
     otherPolicies: collect(part => part.otherPolicies),
     definitions: collect(part => part.definitions),
+    cloudIdentities: mergeCloudAccess(collect(part => part.cloudAccess)),
     gaps: collect(part => part.gaps ?? []),
     isFromLiveCluster: parts.some(part => part.isFromLiveCluster),
     namespaces,

@@ -10,6 +10,7 @@ export interface SearchedName {
 /** A file, with the name by which an answer refers to it. */
 export interface NamedText {
   name: string
+  path: string
   text(): string
 }
 

@@ -42,6 +42,8 @@ export interface InstallPlan {
   releases: readonly InstalledRelease[]
   /** The objects that it applies without a chart. */
   manifests?: readonly InstalledManifest[] | undefined
+  /** The access that a cloud's roles give, which is not evaluated. */
+  cloudGrants?: readonly NamedCloudGrant[] | undefined
   /** Terraform's blocks for `releases` and `manifests`, and those that are turned off. */
   declarations?: readonly DeclaredResource[] | undefined
   /** True if its charts are not used with their default values too, as a chart that a script installs often is. */
@@ -93,6 +95,17 @@ export interface InstalledManifest {
   content: { file: ChartFile } | { text: string; originOf(offset: number): Origin }
   /** Set if it has a placeholder. With `affectsAllObjects`, it may not be applied at all. */
   unknown?: Unknown | undefined
+}
+
+export interface NamedCloudGrant {
+  /** Stays the same if a block is renamed. */
+  id: string
+  /** "roles/container.admin" */
+  role: string
+  origin?: Origin
+  members: readonly Unknown[]
+  /** True if the grant is evaluated, and a diff only has to see that its unknown principal is now another one. */
+  isEvaluated?: boolean
 }
 
 /** A resource, or a dynamic block or a condition's branch in a role, binding or policy. */

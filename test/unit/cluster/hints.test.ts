@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { readClusterHints } from '../../../server/src/cluster/hints/hints.ts'
 
-const hintsOf = (text: string) => readClusterHints({ listTexts: () => [{ name: 'file', text: () => text }] })
+const hintsOf = (text: string) =>
+  readClusterHints({ listTexts: () => [{ name: 'file', path: 'file', text: () => text }] })
 
 const rangesIn = (text: string) =>
   hintsOf(text)

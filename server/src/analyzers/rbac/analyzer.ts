@@ -19,6 +19,7 @@ import { isGuardedObject, readGuardedObject } from './model/sdewan/guarded-objec
 import { resolveBucketNames } from './model/sdewan/names.ts'
 import { applyRbacDefaults } from './model/stored.ts'
 import { findAdminHolders } from './permissions/admin-holders.ts'
+import { withCloudMembers } from './permissions/cloud-members.ts'
 import { findPermissionHolders } from './permissions/holders.ts'
 import { listUserPermissions } from './permissions/permissions.ts'
 import { findRbacReferences } from './references.ts'
@@ -61,9 +62,10 @@ export default defineAnalyzer<RbacContext>({
     denial: findPermissionDenial,
     holders(objects, context, request) {
       const index = indexUnguardedRbac(objects, context)
-      return isAdminRequest(request)
+      const draft = isAdminRequest(request)
         ? findAdminHolders(index, context.cluster)
         : findPermissionHolders(request, context, index)
+      return withCloudMembers(draft, index)
     },
   },
   relations: {

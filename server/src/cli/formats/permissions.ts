@@ -7,6 +7,7 @@ import {
   formatHolderLimit,
   formatHolderName,
   formatNamespace,
+  formatNoHolders,
   formatPassedFilesLines,
   formatSource,
   formatTargetLines,
@@ -70,7 +71,7 @@ export function formatHoldersText(
   }
   return lines([
     paint.bold(toPrintableLine(grantTitle(requestWithoutUser))),
-    ...(holders.length === 0 ? [`no one, according to ${toPrintableLine(formatSource(notes))}`] : tableOf(holders)),
+    ...(holders.length === 0 ? [toPrintableLine(formatNoHolders(notes))] : tableOf(holders)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...tableOf(byOtherVerbs)] : []),
     ...(forSomeNames ? [paint.bold('Only some named objects'), ...tableOf(forSomeNames)] : []),
     ...noteLines(notes, holders.length > 0, paint),
@@ -101,7 +102,7 @@ export function formatAdminPathsText(listing: Holders, view: View): string {
   ])
   return lines([
     paint.bold(`${ADMIN_REQUEST.verb} ${ADMIN_REQUEST.resource}`),
-    ...(sections.length > 0 ? sections : [`no one, according to ${toPrintableLine(formatSource(listing))}`]),
+    ...(sections.length > 0 ? sections : [toPrintableLine(formatNoHolders(listing))]),
     ...noteLines(listing, sections.length > 0, paint),
   ])
 }

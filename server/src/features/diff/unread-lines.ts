@@ -2,7 +2,8 @@
 
 import type { Diff, NotCompared } from '../../api/diff.ts'
 import { formatDoubtedSource } from '../../api/doubt.ts'
-import { isInstallerFileName, toTypedPath } from '../../base/file-names.ts'
+import { CLOUD_GRANT } from '../../base/cloud-grants.ts'
+import { isInstallerFileName, isTerraformFile, toTypedPath } from '../../base/file-names.ts'
 import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
@@ -31,7 +32,8 @@ export function listUnreadLines(
   const listedPaths = new Set(
     [...listEntries(known), ...known.notCompared]
       .flatMap(entry => [entry.location, ...(('relatedLocations' in entry && entry.relatedLocations) || [])])
-      .flatMap(location => (location ? resolvePath(location.uri) : [])),
+      .flatMap(location => (location ? resolvePath(location.uri) : []))
+      .concat(known.notCompared.flatMap(({ changedLine }) => (changedLine ? resolvePath(changedLine.uri) : []))),
   )
   const installerFiles = VERSIONS.flatMap(version => findChangedFiles(snapshots, version)).filter(
     file => isInstallerFileName(toTypedPath(file)) && !snapshots.after.project().charts.isOfChart(file.path),
@@ -47,7 +49,7 @@ export function listUnreadLines(
     .filter(({ path }) => !listedPaths.has(path))
     .filter(each => !VERSIONS.some(version => each[otherVersion(version)] === '' && hasMoved(version, each[version])))
     .flatMap(({ path, ...versions }) => {
-      const changed = findChangedWord(versions)
+      const changed = findChangedWord(versions, isTerraformFile(path) ? [] : [CLOUD_GRANT])
       if (!changed) return []
       const { word, version, statement } = changed
       const line = splitLines(versions[version]).findIndex(
@@ -69,8 +71,8 @@ export function listUnreadLines(
 }
 
 /** Removing a grant opens nothing, but removing a setting can. */
-function findChangedWord(texts: Versions<string>) {
-  const patterns = { before: [AUTHORIZATION_SETTING], after: [AUTHORIZATION_SETTING, GRANT, ACCESS_TEXT] }
+function findChangedWord(texts: Versions<string>, further: readonly RegExp[]) {
+  const patterns = { before: [AUTHORIZATION_SETTING], after: [AUTHORIZATION_SETTING, GRANT, ACCESS_TEXT, ...further] }
   if (!VERSIONS.some(version => patterns[version].some(pattern => pattern.test(texts[version])))) return undefined
   const statements = mapVersions(version => new Set(splitStatements(texts[version])))
   return VERSIONS.flatMap(version =>

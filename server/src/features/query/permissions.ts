@@ -169,6 +169,9 @@ function* queryMergedList<R extends Entry, Default>(
       createRangeAdder(settings.locate),
     ),
     byDefault,
+    ...(answer.rows.some(({ conditions }) => conditions.some(({ gaps = [] }) => gaps.some(gap => gap.cloudGrant))) && {
+      hasCloudGrants: true as const,
+    }),
     dependsOn: listDependsOn(
       [
         ...rowConditions,

@@ -14,7 +14,7 @@ const serializeBody = memoizeByObject(({ attributes, blocks }: Block) => seriali
 
 /** Evaluating it also records the files that it reads, so that these do not count as plain manifests. */
 const readDisabled = (resource: ResourceInstance): DeclaredResource['disabled'] =>
-  isRelease(resource)
+  isRelease(resource) || resource.type === 'cloud'
     ? { fingerprint: fingerprintOf(evaluateBlock(resource.block, resource.scope)) }
     : readTerraformManifest(resource)
 

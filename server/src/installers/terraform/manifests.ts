@@ -172,7 +172,7 @@ function readContent(resource: ResourceInstance): HclValue | undefined {
   return withNamespace(callFunction('yamldecode', [body]), namespace, resource)
 }
 
-function toContent(value: HclValue, { run, origin }: ResourceInstance): InstalledManifest['content'] {
+export function toManifestContent(value: HclValue, { run, origin }: ResourceInstance): InstalledManifest['content'] {
   if (isHclMap(value)) {
     const lines = listYamlLines(value)
     const text = lines.map(line => `${line.text}\n`).join('')
@@ -196,5 +196,5 @@ export function readTerraformManifest(resource: ResourceInstance): InstalledMani
   if (value === undefined) return undefined
   const inputs = [presence, value]
   const unknown = findUnknown(inputs) && { ...toUnknownSource(inputs, origin), affectsAllObjects: isUnknown(presence) }
-  return { id: address, origin, content: toContent(value, resource), unknown }
+  return { id: address, origin, content: toManifestContent(value, resource), unknown }
 }

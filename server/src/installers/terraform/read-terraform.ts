@@ -1,6 +1,7 @@
 /** Reads Terraform: one plan for each root module and named tfvars file. No state, provider or remote module is read. */
 
 import type { HclParser } from '../../api/hcl.ts'
+import { GKE_CLUSTER } from '../../base/cloud-grants.ts'
 import { fileNameOfPath, isTerraformVariablesFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -12,6 +13,7 @@ import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import type { InstalledManifest, InstallerFiles, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { listTerraformCommands } from './apply-commands.ts'
+import { readCloudBlocks } from './cloud/cloud-access.ts'
 import { listDeclarationsOf } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
 import { findModules, findOwningModule, listReachedModules, type Module, type Modules } from './modules.ts'
@@ -34,10 +36,14 @@ interface Root {
   file: ChartFile
   /** The files of all modules that it reaches. */
   files: readonly ChartFile[]
+  /** True if any module of the repository creates a cluster of GKE. */
+  hasGke: boolean
 }
 
 /** What one alias of the providers installs. */
-type Contents = Pick<InstallPlan, 'releases' | 'manifests' | 'declarations' | 'unread'> & { alias: string }
+type Contents = Pick<InstallPlan, 'releases' | 'manifests' | 'declarations' | 'unread' | 'cloudGrants'> & {
+  alias: string
+}
 
 function describeUnread(file: ChartFile, cause: Pick<Unknown, 'why' | 'message'>): Unknown {
   return { title: file.path, origin: { file, start: 0, end: 0 }, ...cause, text: file.text(), affectsAllObjects: true }
@@ -52,7 +58,7 @@ function readManifest(resource: ResourceInstance, passivePaths: Set<string>): In
 }
 
 function evaluateRoot(
-  { module, modules, outsideVariables }: Root,
+  { module, modules, outsideVariables, hasGke }: Root,
   environment: Environment,
   access: Pick<Run, 'lookup' | 'parser' | 'readPaths'>,
   passivePaths: Set<string>,
@@ -74,8 +80,12 @@ function evaluateRoot(
     ...findSyntaxError(file, run.parser),
   }))
   unread.push(...missingModules)
-  const byAlias = groupBy(resources, ({ alias }) => alias)
-  return [...(byAlias.size > 0 ? byAlias : [['', []] as const])].map(([alias, ofAlias]) => ({
+  const ofCloud = resources.filter(({ type }) => type === 'cloud')
+  const byAlias = groupBy(
+    resources.filter(({ type }) => type !== 'cloud'),
+    ({ alias }) => alias,
+  )
+  const contents = [...(byAlias.size > 0 ? byAlias : [['', []] as const])].map(([alias, ofAlias]) => ({
     alias,
     releases: [
       ...ofAlias.filter(isRelease).map(readTerraformRelease),
@@ -87,6 +97,31 @@ function evaluateRoot(
     declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(listDeclarationsOf),
     unread,
   }))
+  return ofCloud.length > 0 ? withCloudAccess(contents, ofCloud, hasGke) : contents
+}
+
+/** The identities of a module's only cluster go with what its default providers install. Each of several clusters is an installation. */
+function withCloudAccess(
+  contents: readonly Contents[],
+  resources: readonly ResourceInstance[],
+  hasGke: boolean,
+): Contents[] {
+  const declarations = resources
+    .filter(({ block }) => block.labels[0]?.startsWith('aws_eks_access_'))
+    .flatMap(listDeclarationsOf)
+  const clusters = readCloudBlocks(resources, hasGke)
+  const [only] = contents.length === 1 ? contents : []
+  const merged = clusters.map(({ cluster, manifests, cloudGrants }): Contents => {
+    const base = (cluster === '' && only) ||
+      contents.find(({ alias }) => alias === cluster) || { alias: cluster, releases: [], unread: [] }
+    return {
+      ...base,
+      manifests: [...(base.manifests ?? []), ...manifests],
+      declarations: [...(base.declarations ?? []), ...declarations],
+      cloudGrants,
+    }
+  })
+  return [...contents.filter(({ alias }) => !merged.some(each => each.alias === alias)), ...merged]
 }
 
 /** Terraform's standard structure has reusable modules in modules/. One that nothing calls may not be applied at all. */
@@ -163,7 +198,7 @@ function readRootOnce(root: Root, files: InstallerFiles): InstallPlan[] {
   // A missing file is a new object in each run.
   const versions = Array.from(otherFiles, file => (file.unreadReason ? file.text() : file))
   const uses = root.environments.flatMap(({ name, callers }) => [name, ...callers.map(({ path }) => path)])
-  const inputs = [files.hclParser, ...uses, ...root.files, ...versions]
+  const inputs = [files.hclParser, root.hasGke, ...uses, ...root.files, ...versions]
   const known = cache.get(root.file)
   const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
   if (isSame && areAnswersCurrent(known.answers, files)) return known.plans
@@ -193,6 +228,7 @@ export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
   const usedFiles = files.files.filter(({ path }) => !files.isForTest?.(path))
   const finders = [findScriptVariables(usedFiles, files.root), findTerragruntInputs(usedFiles, files)]
   const allCommands = listTerraformCommands(usedFiles, files)
+  const hasGke = [...modules.relevant].some(module => module.files.some(file => GKE_CLUSTER.test(file.text())))
   for (const module of roots) {
     const candidates = [
       ...(variablesFiles.get(module) ?? []),
@@ -208,6 +244,7 @@ export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
       module.files.find(({ path }) => fileNameOfPath(path) === 'main.tf') ??
       module.files.find(needsHclParser) ??
       module.files[0]
-    if (file) yield* readRootOnce({ module, modules, environments, outsideVariables, file, files: reachedFiles }, files)
+    if (file)
+      yield* readRootOnce({ module, modules, environments, outsideVariables, file, files: reachedFiles, hasGke }, files)
   }
 }

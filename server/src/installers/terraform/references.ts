@@ -16,9 +16,10 @@ import {
 import { callFileFunction, type FileAccess } from './file-functions.ts'
 import { convertToType } from './hcl/convert.ts'
 import type { Block } from './hcl/syntax.ts'
+import type { UnknownValue } from './hcl/values.ts'
 import { blameFile, createUnknown, deriveUnknown, type HclMap, type HclValue, toText, withTitle } from './hcl/values.ts'
 import { isOverrideFile, type Module, type Modules, type PlacedBlock, parseTerraformFile } from './modules.ts'
-import { readResourceMember } from './resource-members.ts'
+import { nameIamPrincipal, readResourceMember } from './resource-members.ts'
 import { findSyntaxError } from './syntax-errors.ts'
 
 /** One evaluation of a root module. */
@@ -215,7 +216,7 @@ function describeResult(
   block: Block,
   { key, scope }: Instance,
   call: ModuleCall,
-): HclValue {
+): UnknownValue {
   const words = name.split('_').filter(word => word.length > 2)
   const isRelated = (argument: string) =>
     block.type === 'data' || /name|account_id/.test(argument) || words.some(word => argument.includes(word))
@@ -231,7 +232,10 @@ function readResource(placed: PlacedBlock | undefined, call: ModuleCall): HclVal
   return readInstances(placed, call, instance => {
     const address = `${title}${formatInstanceKey(instance.key)}`
     const read = (name: string) =>
-      readResourceMember(block, name, instance.scope, call.run) ?? describeResult(name, title, block, instance, call)
+      readResourceMember(block, name, instance.scope, call.run) ?? {
+        ...describeResult(name, title, block, instance, call),
+        ...(name === 'arn' && { principal: nameIamPrincipal(block, instance.scope) ?? call.address + address }),
+      }
     return {
       ...createUnknown(title, call.address + address),
       member: name => evaluateOnce(call, `${address}.${name}`, () => read(name)),

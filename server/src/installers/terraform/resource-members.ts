@@ -25,7 +25,7 @@ export function readResourceMember(
   if (type === 'template_file')
     return name === 'rendered' ? renderText(readAttribute(block, 'template', scope), block, scope, access) : undefined
   if (/^kubectl_(?:file|path)_documents$/.test(type)) return readDocuments(block, name, scope, access)
-  if (/^(?:name|namespace|manifest)$|cidr/.test(name)) return readIfSet(block, name, scope)
+  if (/^(?:name|namespace|manifest|principal_arn|cluster_name)$|cidr/.test(name)) return readIfSet(block, name, scope)
   if (type === 'kubernetes_manifest' && name === 'object')
     return completeObject(readAttribute(block, 'manifest', scope))
   if (type === 'helm_release' && name === 'id') return readIfSet(block, 'name', scope)
@@ -34,6 +34,13 @@ export function readResourceMember(
   const member = (field: string) => readIfSet(metadata.block, field, metadata.scope)
   if (name === 'metadata') return [{ ...createUnknown(block.labels.join('.')), member }]
   return name === 'id' && /^kubernetes_(?:namespace|cluster_role)(?:_v1)?$/.test(type) ? member('name') : undefined
+}
+
+/** Returns the ARN of an IAM role or user with a known name. Its account is unknown. */
+export function nameIamPrincipal(block: Block, scope: FileScope): string | undefined {
+  const kind = /^aws_iam_(role|user)$/.exec(block.labels[0] ?? '')?.[1]
+  const name = kind && (readIfSet(block, 'name', scope) ?? readIfSet(block, 'user_name', scope))
+  return typeof name === 'string' ? `arn:aws:iam::…:${kind}/${name}` : undefined
 }
 
 /** kube-apiserver adds fields to a manifest, so a field that it lacks is unknown. */

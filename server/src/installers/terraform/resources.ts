@@ -1,5 +1,7 @@
 /** Lists the instances of the resources in a root module, and in the local modules that it calls. */
 
+import { mayGrantCloudAccess } from '../../base/cloud-grants.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import { isReadResourceType, mayPassChart, needsHclParser } from '../../base/terraform-resources.ts'
 import type { ChartFile, Origin } from '../../helm/model/types.ts'
 import type { Unknown } from '../plan.ts'
@@ -7,6 +9,7 @@ import { blankCommentLines } from '../unevaluated-text.ts'
 import { createInstance, type FileScope, formatInstanceKey, listInstances } from './blocks.ts'
 import type { Block, Expression } from './hcl/syntax.ts'
 import { createUnknown, deriveUnknown, type UnknownValue } from './hcl/values.ts'
+import type { Module } from './modules.ts'
 import { isOverrideFile, listLocalSources, type PlacedBlock, parseTerraformFile } from './modules.ts'
 import { callModule, createFileScope, listOverrides, type ModuleCall, type Run, readLocalSource } from './references.ts'
 
@@ -14,7 +17,7 @@ import { callModule, createFileScope, listOverrides, type ModuleCall, type Run, 
 type Presence = boolean | UnknownValue
 
 export interface ResourceInstance {
-  /** "module" for the call of a remote module. */
+  /** "module" for the call of a remote module, and "cloud" for a block that may give someone access to a cluster. */
   type: string
   /** "module.web.kubernetes_role.reader[0]" */
   address: string
@@ -98,28 +101,53 @@ function findType({ block, file }: PlacedBlock, { module }: ModuleCall): string 
   return uses.some(rest => !/^(?:[\w-]|\.(?:crds|notes))/.test(rest)) ? type : undefined
 }
 
-function listResourceInstances(placed: PlacedBlock, call: ModuleCall, inherited: Inherited): ResourceInstance[] {
+const CLOUD_RESOURCE =
+  /^(?:aws_eks_(?:cluster|access_entry|access_policy_association)|google_(?:project|folder|organization)_iam_(?:member|binding)|azurerm_(?:role_assignment|kubernetes_cluster))$/
+
+/** The words of a grant can be in another file of the module, or in the arguments of its caller. */
+function mayGrantAccess({ block, file }: PlacedBlock, { module }: ModuleCall): boolean {
+  const [type = ''] = block.labels
+  if (block.type === 'module') return readLocalSource(block) === undefined && mentionsCloudAccess(module)
+  if (block.type !== 'resource') return false
+  return (
+    CLOUD_RESOURCE.test(type) ||
+    (type.startsWith('kubernetes_config_map') && file.text().slice(block.start, block.end).includes('aws-auth'))
+  )
+}
+
+const mentionsCloudAccess = memoizeByObject(({ files }: Module) => files.some(file => mayGrantCloudAccess(file.text())))
+
+function listResourceInstances(
+  type: string,
+  placed: PlacedBlock,
+  call: ModuleCall,
+  inherited: Inherited,
+): ResourceInstance[] {
   const { block, file } = placed
-  const type = findType(placed, call)
-  if (type === undefined) return []
   const defaultProvider = type === 'module' ? 'helm' : type.replace(/_.*/, '')
   const provider = nameProvider(block.attributes.get('provider')?.value) || defaultProvider
-  const alias = findAlias(provider, passAliases(block, inherited))
+  const alias = type === 'cloud' ? '' : findAlias(provider, passAliases(block, inherited))
   const origin = { file, start: block.start, end: block.end }
   return listPossibleInstances(placed, call, inherited.presence).map(({ key, scope, presence }) => {
-    const address = `${call.address}${type}.${block.labels.at(-1)}${formatInstanceKey(key)}`
+    const address = `${call.address}${type === 'cloud' ? (block.labels.at(-2) ?? 'module') : type}.${block.labels.at(-1)}${formatInstanceKey(key)}`
     return { type, address, block, origin, scope, run: call.run, presence, alias }
   })
 }
 
 function collectResources(call: ModuleCall, inherited: Inherited, result: RootResources): void {
   const { run, module } = call
-  for (const file of module.files.filter(each => needsHclParser(each) || listLocalSources(each).length > 0)) {
+  const mayHaveGrant = (file: ChartFile) =>
+    mentionsCloudAccess(module) && /^module |_iam_|role_assignment/m.test(file.text())
+  for (const file of module.files.filter(
+    each => needsHclParser(each) || listLocalSources(each).length > 0 || mayHaveGrant(each),
+  )) {
     const body = isOverrideFile(file) ? undefined : parseTerraformFile(file, run.parser)
     if (!body) result.unreadFiles.add(file)
     for (const block of body?.blocks ?? []) {
       if (block.type === 'module') collectFromCallee({ block, file }, call, inherited, result)
-      for (const resource of listResourceInstances({ block, file }, call, inherited)) result.resources.push(resource)
+      const types = [findType({ block, file }, call), mayGrantAccess({ block, file }, call) && 'cloud']
+      for (const type of types)
+        if (type) result.resources.push(...listResourceInstances(type, { block, file }, call, inherited))
     }
   }
 }

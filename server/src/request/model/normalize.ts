@@ -22,6 +22,7 @@ export const EXACT_LABEL = { [OTHER]: OTHER }
 export interface RequestAttributes {
   /** undefined: authentication failed, so there is no user. "" is a user with an empty name. */
   user: string | undefined
+  isImpersonated?: boolean
   /** [] if there is no user. */
   groups: readonly string[]
   verb: string
@@ -96,9 +97,13 @@ export const formatNamelessRequest = (request: RequestAttributes): string =>
  */
 export function toAuthorizationAttributes(given: ApiRequest): RequestAttributes {
   const { name, groups } = given?.actingAs ?? {}
-  const attributes = normalizeRequest(
-    name === undefined ? given : { ...given, user: { name, groups: groups ?? impliedGroups(name) } },
-  )
+  const attributes =
+    name === undefined
+      ? normalizeRequest(given)
+      : {
+          ...normalizeRequest({ ...given, user: { name, groups: groups ?? impliedGroups(name) } }),
+          isImpersonated: true,
+        }
   return attributes.resourceRequest && given.isNameAuthorized
     ? { ...attributes, name: stringOrEmpty(given.name) }
     : attributes

@@ -2,6 +2,7 @@
 
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
+import { EKS_API_VERSION } from '../../base/cloud-grants.ts'
 import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { InstalledManifest } from '../../installers/plan.ts'
@@ -103,7 +104,9 @@ export function buildManifest(manifest: InstalledManifest, project: Project): Ap
   const isFile = 'file' in content
   // The provider sends an object without a namespace to "default", whatever a request is about.
   const resources = readManifestObjects(manifest, project)?.map(resource =>
-    withRoot(resource, inDefaultNamespace(resource.object, 'default').root),
+    resource.object.apiVersion === EKS_API_VERSION
+      ? resource
+      : withRoot(resource, inDefaultNamespace(resource.object, 'default').root),
   )
   const files = isFile ? [content.file.path] : []
   if (resources && !unknown) return { resources, gaps: [], files }

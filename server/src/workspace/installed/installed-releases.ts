@@ -20,6 +20,7 @@ import {
 } from '../charts/deciding-values.ts'
 import { listAssumptionsOfOpenRelease } from '../charts/describe-release.ts'
 import type { Project } from '../project/project.ts'
+import { toCloudGap } from '../targets/cloud-gaps.ts'
 import { identifyChart, inputsOfValues, listUnknownKeys, sourceInput, versionInput } from '../targets/gap-inputs.ts'
 import { listReleases, withAssumptions } from '../targets/resource.ts'
 import { nameSource } from '../targets/source-name.ts'
@@ -156,14 +157,14 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: Pl
 
 export function* buildPlan(releases: readonly ResolvedRelease[], context: PlanContext): Task<Target | undefined> {
   const { plan, project, reuse } = context
-  const { manifests = [] } = plan
-  if (releases.length + manifests.length + plan.unread.length === 0) return undefined
+  const { manifests = [], cloudGrants = [] } = plan
+  if (releases.length + manifests.length + plan.unread.length + cloudGrants.length === 0) return undefined
   const builds = [
     ...(yield* mapTask(releases, release => buildRelease(release, context))),
     ...manifests.map(manifest => reuse(`manifest ${manifest.id}`, [manifest], () => buildManifest(manifest, project))),
   ]
   const ownPaths = [plan.file.path, ...plan.inputs]
-  return reuse('target', [...builds, ...ownPaths.map(project.fileAt)], () => ({
+  return reuse('target', [...builds, ...cloudGrants, ...ownPaths.map(project.fileAt)], () => ({
     source: 'installation',
     path: plan.name,
     plan: identifyPlan(plan),
@@ -172,6 +173,7 @@ export function* buildPlan(releases: readonly ResolvedRelease[], context: PlanCo
       resources.map(resource => withAssumptions(resource, plan.assumptions ?? [])),
     ),
     gaps: [
+      ...cloudGrants.map(toCloudGap),
       ...plan.unread.map(part => toUnreadGap(part, plan)),
       ...[...listSelections(plan), ...listConditions(releases), ...listCircumstances(plan)].map(toGapForDiff),
       ...builds.flatMap(({ gaps }) => gaps),

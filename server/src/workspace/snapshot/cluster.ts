@@ -6,6 +6,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import type { CloudIdentity } from '../../cluster/cloud-identities.ts'
 import {
   buildManifestIndex,
   type ClusterPart,
@@ -98,6 +99,11 @@ const findPartitionName = ({ object, analyzer: { relations } }: SupportedObject)
 
 /** Returns the workloads, Services and other data that an object contributes to a cluster's manifests. */
 export const getClusterPart = (object: KubernetesObject): ClusterPart => object.memo(readPart)
+
+export const hasCloudAccess = (object: KubernetesObject): boolean => getClusterPart(object).cloudAccess.length > 0
+
+export const listCloudIdentities = (object: KubernetesObject): CloudIdentity[] =>
+  getClusterPart(object).cloudAccess.flatMap(({ identities }) => identities)
 
 const readPart = (object: KubernetesObject): ClusterPart => clusterPartOfObjects([object])
 

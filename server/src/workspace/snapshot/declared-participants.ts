@@ -11,7 +11,7 @@ import { createReader, readSpec, type StructReader } from '../../objects/struct-
 import { accountsOfOperator } from '../files/operator-bundles.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { appliedObjects, type Target } from '../targets/target.ts'
-import { getClusterPart } from './cluster.ts'
+import { getClusterPart, listCloudIdentities } from './cluster.ts'
 
 /**
  * An account, user, group, workload or Service that an object declares. A query's participants are matched against
@@ -24,6 +24,8 @@ export interface DeclaredParticipant {
   name: string
   /** True if it is declared as a subject of a binding. */
   isBound?: boolean
+  /** True for an IAM role or user. */
+  isOfCloud?: boolean
   /** For a workload. */
   kind?: string
   labels?: Labels
@@ -64,7 +66,10 @@ export function readDeclaredParticipants(object: KubernetesObject): DeclaredPart
     // Every namespace has a "default" account, so that name identifies no account unless the namespace is known.
     return account === 'default' && namespace === '' ? [pods] : [pods, { type: 'account', namespace, name: account }]
   })
-  return [...operatorAccounts, ...workloadParticipants]
+  const principals = listCloudIdentities(object).map(
+    ({ principal }): DeclaredParticipant => ({ type: 'user', namespace: '', name: principal, isOfCloud: true }),
+  )
+  return [...operatorAccounts, ...workloadParticipants, ...principals]
 }
 
 function readBindingSubject(subject: StructReader, namespace: string): DeclaredParticipant {

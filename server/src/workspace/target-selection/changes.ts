@@ -12,13 +12,14 @@ import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload, WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
-import { getClusterPart } from '../snapshot/cluster.ts'
+import { getClusterPart, hasCloudAccess, listCloudIdentities } from '../snapshot/cluster.ts'
 import { isBindingObject } from '../snapshot/declared-participants.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { appliedObjects, type Target } from '../targets/target.ts'
+import { listBindableNames } from './cloud-access.ts'
 import { findDeployedNamespace, isAssumedNamespace } from './contents.ts'
 import { canSelectEnd } from './policies.ts'
-import { listAggregatedRoles, type ReadTest } from './relevance.ts'
+import { createBindingTest, listAggregatedRoles, type ReadTest } from './relevance.ts'
 
 export interface DeployedObject {
   object: KubernetesObject
@@ -34,7 +35,9 @@ const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Nam
 
 /** Lists the policy kinds that can be relevant to these changed objects. */
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
-  ...(changed.some(({ object }) => isRbacObject(object) || listUses(object).length > 0) ? ROLES_AND_BINDINGS : []),
+  ...(changed.some(({ object }) => isRbacObject(object) || hasCloudAccess(object) || listUses(object).length > 0)
+    ? ROLES_AND_BINDINGS
+    : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
   ...(changed.some(({ object, target }) => isNetworkPolicy(object) && target.source !== 'chart') ? WORKLOAD_KINDS : []),
 ]
@@ -45,7 +48,10 @@ export const listKindsForChanges = (changed: readonly DeployedObject[]): string[
  */
 export function createChangeTest(changed: readonly DeployedObject[], targets: readonly Target[]): ReadTest {
   const changedObjects = new Set(changed.map(({ object }) => object))
-  const accountBindings = findBindingsOfAccounts(changed, targets)
+  const accountBindings = new Set([
+    ...findBindingsOfAccounts(changed, targets),
+    ...findBindingsOfIdentities(changed, targets),
+  ])
   const isRelevantToRbac = createRbacChangeTest([...changedObjects, ...accountBindings].filter(isRbacObject), targets)
   const isRelevantToNetwork = createNetworkChangeTest(changed)
   return (object, target) =>
@@ -53,6 +59,13 @@ export function createChangeTest(changed: readonly DeployedObject[], targets: re
     accountBindings.has(object) ||
     isRelevantToRbac(object) ||
     isRelevantToNetwork({ object, target })
+}
+
+function findBindingsOfIdentities(changed: readonly DeployedObject[], targets: readonly Target[]): KubernetesObject[] {
+  const participants = changed.flatMap(({ object }) => listCloudIdentities(object)).flatMap(listBindableNames)
+  return participants.length > 0
+    ? targets.flatMap(appliedObjects).filter(createBindingTest({ analyzer: 'rbac', participants }))
+    : []
 }
 
 function listUses(object: KubernetesObject): AccountUse[] {

@@ -10,7 +10,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-target.ts'
 import { isClusterServiceVersion } from '../files/operator-bundles.ts'
-import { getClusterPart } from '../snapshot/cluster.ts'
+import { getClusterPart, hasCloudAccess } from '../snapshot/cluster.ts'
 import { readObjectName } from '../targets/resource.ts'
 import { appliedObjects, isEntryPoint, type Target } from '../targets/target.ts'
 
@@ -50,5 +50,6 @@ export const listPolicyKinds = (analyzer: AnalyzerId | undefined): readonly stri
 export function isKindRead(analyzer: AnalyzerId | undefined, object: KubernetesObject): boolean {
   if (analyzer === undefined) return true
   if (listPolicyKinds(analyzer).includes(object.kind ?? '') || READS[analyzer]?.isReadIfNamed(object)) return true
+  if (analyzer === 'rbac') return hasCloudAccess(object)
   return analyzer === 'network-policy' && getClusterPart(object).otherPolicies.length > 0
 }

@@ -13,6 +13,7 @@ import { isChart } from '../charts/chart-target.ts'
 import { identifyInCluster, type ListDefinitions, listAllDefinitions, listDefinitions } from '../targets/conflicts.ts'
 import { type Groups, groupTargets } from '../targets/group.ts'
 import { appliedObjects, isEntryPoint, isPartOfTarget, type Target } from '../targets/target.ts'
+import { joinToEach } from './cloud-access.ts'
 import { isAssumedNamespace } from './contents.ts'
 import { findMatches } from './participants.ts'
 import {
@@ -33,6 +34,8 @@ interface Candidates {
   /** The user has picked the chosen targets by name. */
   isPicked: boolean
   isRead: ReadTest
+  /** The targets whose identities join each group. */
+  ofCloud: readonly Target[]
 }
 
 /**
@@ -41,7 +44,7 @@ interface Candidates {
  * only binds the account is not an installation of it.
  */
 export function* groupForQuery(
-  { chosen, additions, isPicked, isRead }: Candidates,
+  { chosen, additions, isPicked, isRead, ofCloud }: Candidates,
   query: Query,
   definitionsOf: ListDefinitions,
 ): Task<Groups<Target>> {
@@ -69,7 +72,8 @@ export function* groupForQuery(
   )
     .filter(group => group.some(target => chosenSet.has(target)))
     .filter(group => group.length > 1 || !group.some(target => alone.has(target)))
-  return { groups: joinBootstrapInstallers([...joined, ...Array.from(alone, target => [target])], isRead), isComplete }
+  const rows = joinBootstrapInstallers([...joined, ...Array.from(alone, target => [target])], isRead)
+  return { groups: ofCloud.length > 0 ? yield* joinToEach(rows, ofCloud, definitionsOf) : rows, isComplete }
 }
 
 /**

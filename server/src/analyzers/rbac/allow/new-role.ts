@@ -24,9 +24,10 @@ export function buildNewRoleCandidateEdit(
   { cluster }: ExplainContext,
   metadata = {},
 ): CandidateEdit {
-  const { user, namespace, index } = grantee
+  const { user, boundGroup, namespace, index } = grantee
   const kind = namespace === '' ? 'ClusterRole' : 'Role'
-  const subject = subjectOfUser(user)
+  const subject: ReturnType<typeof subjectOfUser> =
+    boundGroup === undefined ? subjectOfUser(user) : { apiGroup: RBAC_GROUP, kind: 'Group' as const, name: boundGroup }
   const [resource = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
   const takenNames = listTakenNames(index)
   const name = pickUnusedName([subject.name, resource], candidate => takenNames.has(candidate))

@@ -11,7 +11,9 @@ import { createSelectableTest } from './outside-aggregation.ts'
 /** `bucketAnnotation` is the only annotation that limits a role. */
 export function findChangedRolesAndBindings(indexes: Versions<RbacIndex>, bucketAnnotation: string): ChangedPolicy[] {
   const policies = mapVersions(version =>
-    [...indexes[version].roles, ...indexes[version].bindings].map(({ object }) => object),
+    [...indexes[version].roles, ...indexes[version].bindings.filter(({ cloudGrant }) => !cloudGrant)].map(
+      ({ object }) => object,
+    ),
   )
   return findChangedPolicies(policies, version => createRbacSetReader(version, indexes, bucketAnnotation))
 }

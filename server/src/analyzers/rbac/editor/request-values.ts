@@ -30,7 +30,10 @@ export const listRbacRequestValues: Editing['requestValues'] = ({ field, request
   if (!index || !('verb' in request)) return []
   if (field === 'bucket') return listBuckets(request, index, context)
   const open = findRolesAndBindings(object, index, context)
-  if (field === 'who') return [...open.bindings, ...index.bindings].flatMap(listSubjects).concat(listAccounts(index))
+  if (field === 'who')
+    return [...open.bindings, ...index.bindings]
+      .flatMap(listSubjects)
+      .concat(listAccounts(index), listPrincipals(context))
   return [...open.roles, ...index.roles].flatMap(({ model, title }) =>
     model.rules.flatMap(rule => {
       const { verbs, apiGroups, resources, resourceNames, nonResourceURLs: urls } = rule
@@ -65,6 +68,12 @@ const listSubjects = ({ model, title }: IndexedBinding): RequestValue[] =>
     const user = kind === 'ServiceAccount' ? (userOfAccountSubject(subject, model) ?? name) : name
     return { text: kind === 'Group' ? formatWho(DEFAULT_USER, [name]) : formatWho(user), detail: `${kind} in ${title}` }
   })
+
+const listPrincipals = ({ deployed }: CheckContext): RequestValue[] =>
+  (deployed?.().cluster.cloudIdentities ?? []).map(({ principal, isFromAwsAuth }) => ({
+    text: formatWho(principal),
+    detail: isFromAwsAuth ? 'in aws-auth' : 'access entry of EKS',
+  }))
 
 const listAccounts = ({ serviceAccounts }: RbacIndex): RequestValue[] =>
   serviceAccounts.map(({ model, namespace }) => ({

@@ -2,6 +2,7 @@
  * The RBAC evaluator. `match.ts` decides whether a rule matches a request, `RbacIndex.roleOf` resolves the rules of a binding,
  * and this file combines them. `evaluate-rule.ts` only adds why a rule does not match.
  */
+
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { isOfSameRelease, isTemplateOutput } from '../../../objects/object.ts'
@@ -12,6 +13,8 @@ import { hasConditions, IF_FILLED_IN, type Truth } from '../../contract/truth.ts
 import { canOperatorsExtendRole, type DefaultRole, isStoredDefault } from '../model/default-roles.ts'
 import type { IndexedBinding, IndexedRole, Subject } from '../model/model.ts'
 import type { EffectiveRule } from './aggregate.ts'
+import { matchesScope } from './cloud-bindings.ts'
+import { listCloudSubjects } from './cloud-subjects.ts'
 import { evaluateRoleRule } from './evaluate-rule.ts'
 import { roleRuleAllows } from './match.ts'
 import { findMisplacedBinding } from './misplaced-binding.ts'
@@ -216,8 +219,8 @@ function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole
   return isExtended ? given : { ...given, complete: false }
 }
 
-const isTemplatedSubject = ({ name, kind, namespace }: Subject): boolean =>
-  hasPlaceholder(name) || hasPlaceholder(kind) || hasPlaceholder(namespace)
+const isTemplatedSubject = ({ name, kind, namespace, isPossibleIdentity = false }: Subject): boolean =>
+  isPossibleIdentity || hasPlaceholder(name) || hasPlaceholder(kind) || hasPlaceholder(namespace)
 
 /**
  * Finds the first rule that certainly allows the request. Without such a rule, `answer` is false, or the conditions
@@ -237,7 +240,10 @@ function firstAllowing(
 }
 
 /** The bindings that match the user, each with its first matching subject. */
-function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<IndexedBinding, Subject> {
+function subjectsOf(
+  { user, groups, isImpersonated }: RequestAttributes,
+  index: RbacIndex,
+): ReadonlyMap<IndexedBinding, Subject> {
   const subjectByBinding = new Map<IndexedBinding, Subject>()
   const keepFirstSubjects = (matches: readonly MatchedSubject[]): void => {
     for (const { binding, subject } of matches) {
@@ -248,14 +254,19 @@ function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): Read
   if (user === undefined) return subjectByBinding
   keepFirstSubjects(index.boundUser(user))
   for (const group of groups) keepFirstSubjects(index.boundGroup(group))
-  for (const { binding, subject } of index.possiblyBound(user, groups)) {
+  // EKS only looks at the principal that has signed in.
+  const { certain, possible } = listCloudSubjects(isImpersonated ? undefined : user, index)
+  keepFirstSubjects(certain)
+  for (const { binding, subject } of [...index.possiblyBound(user, groups), ...possible]) {
     if (!subjectByBinding.has(binding)) subjectByBinding.set(binding, subject)
   }
   return subjectByBinding
 }
 
 /** A RoleBinding applies only to requests in its namespace, never to requests without one. */
-export function matchBindingNamespace({ namespace, model, object }: IndexedBinding, request: RequestAttributes): Truth {
+export function matchBindingNamespace(binding: IndexedBinding, request: RequestAttributes): Truth {
+  const { namespace, model, object } = binding
+  if (matchesScope(binding, request.namespace)) return true
   if (hasPlaceholder(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return IF_FILLED_IN
   if (model.kind === 'ClusterRoleBinding' || [namespace, ANY_NAMESPACE].includes(request.namespace)) return true
   return hasPlaceholder(namespace) && request.namespace !== '' ? IF_FILLED_IN : false

@@ -32,13 +32,16 @@ export const indexUnguardedRbac = (
   objects: readonly KubernetesObject[],
   { bucketPermission, version, gates, cluster }: ServerSettings & Partial<Pick<ExplainContext, 'cluster'>>,
 ): RbacIndex =>
-  reuseFor(objects)(JSON.stringify([bucketPermission, version, gates, !cluster?.isInFiles]), [cluster?.isInFiles], () =>
-    indexRbac(
-      objects.filter(object => !isGuardedObject(object, bucketPermission)),
-      version,
-      gates,
-      cluster?.isInFiles,
-    ),
+  reuseFor(objects)(
+    JSON.stringify([bucketPermission, version, gates, !cluster?.isInFiles]),
+    [cluster?.isInFiles, ...(cluster?.cloudIdentities ?? [])],
+    () =>
+      indexRbac(
+        objects.filter(object => !isGuardedObject(object, bucketPermission)),
+        version,
+        gates,
+        cluster,
+      ),
   )
 
 /** `allow` asks once for each user of a log. */

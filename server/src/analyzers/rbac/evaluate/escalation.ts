@@ -175,6 +175,8 @@ function holdsPermission(
     return newObject && `whether ${newObject.title} is already applied`
   }
   const doubts = evaluateBindings(permission, index)
+    // RBAC's escalation check does not see an access policy of EKS.
+    .filter(({ binding }) => binding.cloudGrant !== 'policy')
     .filter(({ scope, answer }) => answer !== false && (scope !== false || isNamespaceUnknown))
     .map(doubtOf)
   // An undefined doubt means that a binding certainly grants the permission.

@@ -1,5 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, once } from '../../../base/memoize.ts'
+import type { CloudIdentity } from '../../../cluster/cloud-identities.ts'
+import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { type FileSearch, formatScopeOfAbsence } from '../../../cluster/search-scope.ts'
 import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { type Minor, NEWEST } from '../../../kubernetes/version.ts'
@@ -24,6 +26,7 @@ import {
 import { readRbac } from '../model/read.ts'
 import { listPossibleSubjects } from '../model/templated.ts'
 import { type AggregatedRules, createAggregation, type EffectiveRule } from './aggregate.ts'
+import { findAccessPolicy, listCloudBindings } from './cloud-bindings.ts'
 
 /** A subject of a binding that matches, or may match. */
 export interface MatchedSubject {
@@ -91,6 +94,8 @@ export interface RbacIndex {
   boundGroup(name: string): readonly MatchedSubject[]
   /** Whether any file binds the role, even in another installation or with a rejected binding. */
   hasBindingInFiles(role: IndexedRole): boolean
+  /** Their bindings are among `bindings`, but not in the lookups by subject. See `listCloudSubjects`. */
+  cloudIdentities: readonly CloudIdentity[]
   /** The subjects that a template may fill in with the user or one of the groups. */
   possiblyBound(user: string | undefined, groups: readonly string[]): readonly MatchedSubject[]
 }
@@ -119,7 +124,7 @@ export function indexRbac(
   objects: readonly KubernetesObject[],
   version: Minor = NEWEST,
   gates: Readonly<Record<string, boolean>> = {},
-  isInFiles?: FileSearch,
+  { isInFiles, cloudIdentities = [] }: Partial<Pick<ManifestIndex, 'isInFiles' | 'cloudIdentities'>> = {},
 ): RbacIndex {
   // Only roles are parsed eagerly. A hover needs just its binding's role, and a large repository has thousands of
   // bindings.
@@ -130,7 +135,9 @@ export function indexRbac(
     .map(object => object.memo(readPlaced))
     .filter(isIndexedRole)
   const locatedObjects = once(() => objects.map(object => object.memo(readPlaced)))
-  const bindings = once(() => clusterWideFirst(locatedObjects().filter(isIndexedBinding)))
+  const bindings = once(() =>
+    clusterWideFirst([...locatedObjects().filter(isIndexedBinding), ...cloudIdentities.flatMap(listCloudBindings)]),
+  )
   // If several have the same name, the last one counts, as with kubectl apply.
   const rolesByKey = new Map(roles.map(role => [keyOfRole(role), role]))
   // A live cluster returns all objects of a kind, or none. They include its default roles, unless these were deleted.
@@ -148,11 +155,16 @@ export function indexRbac(
         role => defaults.get(objectKey(role.kind, namespaceOfRbacObject(role), role.metadata.name))?.model,
       )
   const serviceAccounts = once(() => locatedObjects().filter(isIndexedAccount))
-  const subjects = once(() => indexSubjects(bindings()))
+  const subjects = once(() => indexSubjects(bindings().filter(({ cloudGrant }) => !cloudGrant)))
   const order = once(() => new Map(bindings().map((binding, number) => [binding, number])))
   const rolesByName = new Map(roles.map(role => [role.model.metadata.name, role]))
   const objectsByDocument = once(() => groupBy(locatedObjects(), ({ object }) => object.outer))
-  const bindingsByRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
+  const bindingsByRole = once(() =>
+    groupBy(
+      bindings().filter(({ cloudGrant }) => !cloudGrant),
+      ({ model, namespace }) => roleKey(model.roleRef, namespace),
+    ),
+  )
   const resolve = (
     roleRef: RoleName,
     namespace: string,
@@ -175,12 +187,14 @@ export function indexRbac(
     }
   }
   const roleOf = (binding: IndexedBinding) =>
-    resolve(
-      binding.model.roleRef,
-      binding.namespace,
-      hasAllLiveRoles ? !binding.model.incomplete : isMissingRoleAbsent(binding, isInFiles),
-      binding.object,
-    )
+    binding.cloudGrant === 'policy'
+      ? toAccessPolicy(binding.model.roleRef.name)
+      : resolve(
+          binding.model.roleRef,
+          binding.namespace,
+          hasAllLiveRoles ? !binding.model.incomplete : isMissingRoleAbsent(binding, isInFiles),
+          binding.object,
+        )
   return {
     get bindings() {
       return bindings()
@@ -208,9 +222,17 @@ export function indexRbac(
     grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),
     boundUser: name => subjects().boundUser(name),
     boundGroup: name => subjects().boundGroup(name),
+    cloudIdentities,
     possiblyBound: (user, groups) => subjects().possiblyBound(user, groups),
   }
 }
+
+const toAccessPolicy = memoize((name: string): GrantedRole => {
+  const model = findAccessPolicy(name)
+  const { rules } = model ? storedRules(model) : { rules: [] }
+  const fields = { title: displayText(name), role: undefined, rules, complete: model !== undefined }
+  return { ...fields, isDefault: model !== undefined, formatScope: () => "Whichrule's table of access policies" }
+})
 
 /** Whether a binding's Role does not exist if the index lacks it. Other Roles can be installed from elsewhere. */
 function isMissingRoleAbsent(binding: IndexedBinding, isInFiles: FileSearch | undefined): boolean {
@@ -333,6 +355,8 @@ function add<T>(lists: Map<string, T[]>, key: string, item: T): void {
 
 export interface Grantee {
   user: string
+  /** Set if a new role is bound to this group, and not to the user. */
+  boundGroup?: string | undefined
   groups: readonly string[]
   /** "" for all namespaces. */
   namespace: string

@@ -149,6 +149,7 @@ export function formatUnknownRole(
 /** Describes why a grant is uncertain, for `dependsOn`: the binding is templated, or its role's rules are unknown. */
 export function unknownGrantReason({ binding, subject, given }: MatchedSubject & { given: GrantedRole }): string {
   const who = formatSubject(subject, binding.namespace)
+  if (subject.isPossibleIdentity) return `whether this user is ${subject.kind === 'Group' ? 'in ' : ''}${who}`
   const unknowns = hasEncryptedValues(binding.object) ? 'the encrypted values' : 'what a template fills in'
   return given.complete
     ? `${unknowns} where ${binding.title} grants ${given.title} to ${who}`

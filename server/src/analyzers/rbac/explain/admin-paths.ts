@@ -10,7 +10,7 @@ import { DEFAULT_USER, DEFAULT_USER_NOTE, isDefaultUser } from '../../../request
 import { atEntry } from '../../../yaml/path.ts'
 import type { ExplanationDraft, Reason, StepDraft } from '../../contract/explanation.ts'
 import { toEntranceKey } from '../analysis/admin-paths/entrances.ts'
-import { type Identity, toIdentity } from '../analysis/admin-paths/identities.ts'
+import { type Identity, listCloudHolders, toIdentity } from '../analysis/admin-paths/identities.ts'
 import { type AdminPath, listPathLinks, type PathGraph } from '../analysis/admin-paths/search.ts'
 import type { Step } from '../analysis/admin-paths/step.ts'
 import { isAdminStep } from '../analysis/admin-paths/steps.ts'
@@ -42,7 +42,10 @@ export function explainAdminPaths(
     return { ...answer, reason, outcome: { allowed: true, dependsOn: [], by: MASTERS } }
   }
   const holders = user === undefined ? [] : [`User ${user}`, ...groups.map(group => `Group ${group}`)]
-  const identity = toIdentity(`User ${user ?? ''}`, index, holders)
+  const identity = toIdentity(`User ${user ?? ''}`, index, [
+    ...holders,
+    ...listCloudHolders(attributes.isImpersonated ? undefined : user, index),
+  ])
   const templateSteps = listTemplatedSubjectSteps(attributes, index)
   const best = graph.findPath(identity, templateSteps)
   const who = user === DEFAULT_USER ? 'this user' : formatIdentity(identity)

@@ -3,6 +3,7 @@ import { isImpliedGroup } from '../../../kubernetes/identities.ts'
 import { normalizeRequest } from '../../../request/model/normalize.ts'
 import type { ExplanationDraft } from '../../contract/explanation.ts'
 import { formatShortList, quoteIfNeeded } from '../../shared/quoting.ts'
+import { findCloudIdentities } from '../evaluate/cloud-subjects.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../evaluate/rbac-index.ts'
 
@@ -16,6 +17,8 @@ export function explainWithUnknownGroups(
   explain: (request: ApiRequest) => ExplanationDraft,
 ): ExplanationDraft {
   const answer = explain(request)
+  // The files have the groups of a cloud's identity.
+  if (findCloudIdentities(normalizeRequest(request).user, index).length > 0) return answer
   if (!request.hasUnknownGroups || answer.kind !== 'rbac' || answer.outcome.allowed === true) return answer
   const attributes = normalizeRequest(request)
   const subjects = authorize(attributes, index)

@@ -4,6 +4,7 @@ import { userOfAccount } from '../../../kubernetes/identities.ts'
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import type { ObjectMeta } from '../../../objects/object-meta.ts'
 import type { RequestAttributes } from '../../../request/model/normalize.ts'
 import { type AggregationRule, type AnyRole, isBindingModel, type LocatedObject } from './model.ts'
 import { readRbac } from './read.ts'
@@ -53,16 +54,7 @@ function defaultRole(
   const [name = '', namespace = ''] = key.split('/').reverse()
   const labels = new Map([['kubernetes.io/bootstrapping', 'rbac-defaults']])
   if (aggregationTarget !== undefined) labels.set(`${AGGREGATE}${aggregationTarget}`, 'true')
-  const emptyMetadata = {
-    path: [],
-    generateName: '',
-    uid: '',
-    finalizers: [],
-    ownerReferences: [],
-    hasUnknownAnnotations: false,
-    incomplete: false,
-  }
-  const metadata = { ...emptyMetadata, name, namespace, labels, annotations: new Map<string, string>() }
+  const metadata = { ...createBareMetadata(name, namespace), labels }
   const commonFields = { path: [], metadata, rules: [], incomplete: false }
   const model: AnyRole =
     namespace === ''
@@ -70,6 +62,21 @@ function defaultRole(
       : { ...commonFields, kind: 'Role', ...parts }
   return [`${model.kind} ${key}`, { model, subjects: defaultSubjectsOf(key, version) }]
 }
+
+/** The metadata of a role or binding that no file has. */
+export const createBareMetadata = (name: string, namespace: string): ObjectMeta => ({
+  path: [],
+  name,
+  namespace,
+  generateName: '',
+  uid: '',
+  labels: new Map(),
+  annotations: new Map(),
+  finalizers: [],
+  ownerReferences: [],
+  hasUnknownAnnotations: false,
+  incomplete: false,
+})
 
 const aggregating = (name: string): AggregationRule => ({
   path: [],

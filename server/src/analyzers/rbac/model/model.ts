@@ -98,6 +98,8 @@ export interface Subject {
   /** "" if missing. */
   apiGroup: string
   incomplete: boolean
+  /** It only matches the user if they are a certain IAM role or user. */
+  isPossibleIdentity?: boolean
 }
 
 export interface RoleRef {
@@ -142,4 +144,7 @@ export interface LocatedObject<Model extends RbacObject = RbacObject> {
 }
 
 export type IndexedRole = LocatedObject<AnyRole>
-export type IndexedBinding = LocatedObject<AnyBinding>
+export type IndexedBinding = LocatedObject<AnyBinding> & {
+  /** Set if no object is this binding: it stands for an access policy of EKS, or for a member of system:masters. */
+  cloudGrant?: 'policy' | 'masters'
+}

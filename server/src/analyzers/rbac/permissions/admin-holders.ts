@@ -7,6 +7,7 @@ import { moveToFront } from '../../../base/move-to-front.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { createGrantingRule } from '../../../kubernetes/rule-number.ts'
 import { atEntry } from '../../../yaml/path.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
 import type { AdminStepDraft, HoldersDraft } from '../../contract/permissions.ts'
 import {
   type AdminPath,
@@ -24,6 +25,7 @@ import {
   formatStepPermissions,
 } from '../analysis/admin-paths/words.ts'
 import type { Grant } from '../analysis/grants/grants.ts'
+import { findAccessPolicy } from '../evaluate/cloud-bindings.ts'
 import { MASTERS } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../evaluate/rbac-index.ts'
 import { holderOf } from './holders.ts'
@@ -36,12 +38,19 @@ export function findAdminHolders(index: RbacIndex, cluster: ManifestIndex): Hold
   return {
     holders: moveToFront(paths, ({ isShown }) => isShown).flatMap(toHolder),
     byDefault: [`Group ${MASTERS} is cluster-admin`],
-    dependsOn: [],
+    dependsOn: listUnknownPolicies(index),
     notes: [
       ...describeBestRemoval(certainPaths, graph),
       ...(certainPaths.length > 0 ? [`This assumes that ${ADMISSION_ASSUMPTION}`] : []),
     ],
   }
+}
+
+function listUnknownPolicies({ cloudIdentities }: RbacIndex): string[] {
+  const names = new Set(cloudIdentities.flatMap(({ policies }) => policies.map(({ name }) => name)))
+  return [...names].flatMap(name =>
+    findAccessPolicy(name) ? [] : `the rules of ${displayText(name)}, which Whichrule does not know`,
+  )
 }
 
 function toHolder(path: AdminPath): HoldersDraft['holders'] {

@@ -1,5 +1,6 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { EffectiveRule } from '../evaluate/aggregate.ts'
+import { listCloudSubjects } from '../evaluate/cloud-subjects.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../evaluate/rbac-index.ts'
 
 /** One rule that a user or group has through a binding. */
@@ -19,7 +20,9 @@ export interface Granted {
 
 /** Every rule of every binding that matches the user or one of the groups, in the order of the bindings. */
 export function collectGrants(user: string | undefined, groups: readonly string[], index: RbacIndex): Granted {
+  const { certain, possible } = listCloudSubjects(user, index)
   const matchedSubjects = [
+    ...certain,
     ...(user === undefined ? [] : index.boundUser(user)),
     ...groups.flatMap(group => index.boundGroup(group)),
   ]
@@ -27,7 +30,7 @@ export function collectGrants(user: string | undefined, groups: readonly string[
   const withRole = (boundSubject: MatchedSubject) => ({ ...boundSubject, given: index.roleOf(boundSubject.binding) })
   const grants = sortedSubjects.map(withRole)
   const certainBindings = new Set(sortedSubjects.map(({ binding }) => binding))
-  const templatedSubjects = distinct(index.possiblyBound(user, groups)).filter(
+  const templatedSubjects = distinct([...index.possiblyBound(user, groups), ...possible]).filter(
     ({ binding }) => !certainBindings.has(binding),
   )
   return {

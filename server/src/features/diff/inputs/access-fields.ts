@@ -4,6 +4,7 @@
  */
 
 import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
+import { CLOUD_GRANT } from '../../../base/cloud-grants.ts'
 import { maskImages } from '../../../base/mask-images.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { findPodPath, groupOfApiVersion } from '../../../cluster/pod-places.ts'
@@ -11,6 +12,7 @@ import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import { INSTALLER_ANNOTATION } from '../../../objects/installer-annotations.ts'
 import { type KubernetesObject, readWrittenText } from '../../../objects/object.ts'
 import { findKnownFields } from '../../../workspace/installed/known-fields.ts'
+import { getClusterPart } from '../../../workspace/snapshot/cluster.ts'
 import { hasPassiveKind } from '../../../workspace/targets/generated-objects.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -60,7 +62,11 @@ export const isCustomResource = ({ apiVersion = '' }: KubernetesObject): boolean
 export function listAccessFields(object: KubernetesObject): AccessField[] {
   const { kind = '' } = object
   if (kind === 'CustomResourceDefinition' || object.document.problems.length > 0) return []
-  const fields = listFields(object)
+  const [access] = getClusterPart(object).cloudAccess
+  if (access && kind !== 'ConfigMap') return []
+  const fields = listFields(object).filter(
+    ({ name }) => !access || access.isIncomplete || !/^data\.map(?:Roles|Users)\b/.test(name),
+  )
   if ([...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS].includes(kind) || findKnownFields(object))
     return fields.filter(field => isActiveMetadata(field, kind)).map(field => ({ ...field, countsIf: [] }))
   const isWorkload = findPodPath(object) !== undefined
@@ -103,7 +109,12 @@ function listAccessTexts({ name, text }: Field, onlySettingsCount: boolean): str
   const isSetting = AUTHORIZATION_SETTING.test(name) || AUDIT_FLAG_IN_COMMAND.test(text)
   return text
     .split(/^---/m)
-    .filter(part => isSetting || AUTHORIZATION_SETTING.test(part) || (!onlySettingsCount && ACCESS_TEXT.test(part)))
+    .filter(
+      part =>
+        isSetting ||
+        AUTHORIZATION_SETTING.test(part) ||
+        (!onlySettingsCount && (ACCESS_TEXT.test(part) || CLOUD_GRANT.test(part))),
+    )
     .filter(part => !/audit\.k8s\.io\/|kind: CustomResourceDefinition/.test(part))
     .map(part =>
       maskImages(part)

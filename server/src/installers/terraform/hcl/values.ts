@@ -24,6 +24,8 @@ export interface UnknownValue {
   parts?: readonly UnknownValue[] | undefined
   /** Set if there is more to say than that the files do not decide it. */
   cause?: Pick<Unknown, 'why' | 'origin' | 'message'> | undefined
+  /** For the ARN of an IAM role or user, the name that tells it from others. */
+  principal?: string | undefined
   /** For a resource, a module or the like, returns a member if the files have it. */
   member?(name: string): HclValue | undefined
 }

@@ -5,6 +5,7 @@ import type { QueryContext } from '../context.ts'
 import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { findBrokenValuesFiles } from './broken-values.ts'
 import { findCiliumModes } from './cilium-modes.ts'
+import { findCloudGrants } from './cloud-grants.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
 import { findRejectedBuilds } from './rejected-builds.ts'
 import { findUnexpandedSets } from './unexpanded-sets.ts'
@@ -16,7 +17,11 @@ const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findBrokenValuesFiles, findUn
 
 export const withDoubtsOfRows = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
   mapTask(rows, function* (row) {
-    return context.selection.isEmpty ? row : { ...row, conditions: yield* listConditions(context, row) }
+    const conditions = context.selection.isEmpty ? row.conditions : yield* listConditions(context, row)
+    const ofCloud = conditions.length === 0 || context.query.type === 'list' ? yield* findCloudGrants(context, row) : []
+    return conditions === row.conditions && ofCloud.length === 0
+      ? row
+      : { ...row, conditions: [...conditions, ...ofCloud] }
   })
 
 /** A definite row gets the first doubt. A rejected build also replaces the unknown changes that it causes. */

@@ -3,6 +3,7 @@
 import { titleOfTarget } from '../../../api/target-names.ts'
 import { completedTask, type Task } from '../../../base/task.ts'
 import { listDeclaredParticipants } from '../../snapshot/declared-participants.ts'
+import { findSoleCloudTargets } from '../../target-selection/cloud-access.ts'
 import { selectsPodsOf } from '../../target-selection/policies.ts'
 import { isAboutEverything } from '../../target-selection/query.ts'
 import { isPartOfTarget, isPlain, type Target } from '../../targets/target.ts'
@@ -29,12 +30,17 @@ export function guessLoneTargets<T>(context: QueryContext<T>, rows: readonly Row
         !targets.some(whole => isPartOfTarget(target, whole)),
     ),
   )
+  const ofCloud = type === 'account' ? findSoleCloudTargets([...new Set(joined.flatMap(({ targets }) => targets))]) : []
   return completedTask(
     Array.from(new Set(lone), target =>
       toTrial({
         type: 'absent target',
         title: `${titleOfTarget(snapshot.nameOf(target.path))} alone`,
-        scenario: { targets: [identifyTarget(target)], parts: target.openParts ?? [], guesses: [] },
+        scenario: {
+          targets: [...new Set([target, ...ofCloud])].map(identifyTarget),
+          parts: target.openParts ?? [],
+          guesses: [],
+        },
       }),
     ),
   )

@@ -8,7 +8,7 @@ import { parseResourceCoverage } from '../shadowing/resources-cover.ts'
 export type RequestKind = 'resource' | 'url'
 
 /** The name of a request attribute that rules can match on. */
-export type Part = Exclude<keyof RequestAttributes, 'resourceRequest' | 'apiVersion'>
+export type Part = Exclude<keyof RequestAttributes, 'resourceRequest' | 'apiVersion' | 'isImpersonated'>
 
 /** The values that match, for each part. A part without a set matches every value. */
 type Conditions = { readonly [P in Part]?: ReadonlySet<string> | undefined }

@@ -42,4 +42,5 @@ const hasEksObjects = memoizeByObject(
 
 export const mayUseAwsAuth = ({ cluster, index }: StepContext): boolean =>
   cluster.findConfigMap('kube-system', 'aws-auth') !== undefined ||
+  cluster.cloudIdentities.some(({ isFromAwsAuth }) => isFromAwsAuth) ||
   ((cluster.listTexts && searchTexts(cluster.listTexts)) ?? hasEksObjects(index))

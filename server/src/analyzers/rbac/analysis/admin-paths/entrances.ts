@@ -16,7 +16,7 @@ import { groupOfApiVersion } from '../../../../cluster/pod-places.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
 import { canBecomeText, hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { holderOfUse, type Identity } from './identities.ts'
+import { holderOfUse, type Identity, isOnlyOfCloud } from './identities.ts'
 
 /** Something that a permission gives access to, and that leads on. */
 export interface Entrance {
@@ -132,11 +132,15 @@ export function createEntranceLister(cluster: ManifestIndex): EntranceLister {
   }
 
   return {
-    ofIdentity: memoize((identity: Identity) => [
-      { key: toEntranceKey('identity', '', identity.holder) },
-      ...(identity.kind === 'User' ? [{ key: toEntranceKey('any user') }] : []),
-      ...(identity.kind === 'ServiceAccount' ? listAccountEntrances(identity) : []),
-    ]),
+    ofIdentity: memoize((identity: Identity) =>
+      isOnlyOfCloud(identity)
+        ? []
+        : [
+            { key: toEntranceKey('identity', '', identity.holder) },
+            ...(identity.kind === 'User' ? [{ key: toEntranceKey('any user') }] : []),
+            ...(identity.kind === 'ServiceAccount' ? listAccountEntrances(identity) : []),
+          ],
+    ),
     ofNamespace: memoize((namespace: string) =>
       cluster
         .workloadsIn(namespace)

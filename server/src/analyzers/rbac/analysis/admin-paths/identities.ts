@@ -4,6 +4,7 @@ import type { PermissionChange } from '../../../../api/diff.ts'
 import { type AccountUse, readWorkloadAccount } from '../../../../cluster/account-use.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { userOfAccount } from '../../../../kubernetes/identities.ts'
+import { findCloudIdentities } from '../../evaluate/cloud-subjects.ts'
 import type { RbacIndex } from '../../evaluate/rbac-index.ts'
 import { type Grant, groupGrantsByHolder, listHolderAndGroups, subjectOfHolder } from '../grants/grants.ts'
 
@@ -20,6 +21,18 @@ const ALL_ACCOUNTS = 'Group system:serviceaccounts'
 export function toIdentity(holder: string, index: RbacIndex, holders = listHolderAndGroups(holder)): Identity {
   const grants = holders.flatMap(member => groupGrantsByHolder(index).get(member) ?? [])
   return { ...subjectOfHolder(holder), holder, grants }
+}
+
+/** Returns the holder for the IAM role or user that a user name means, if it only means one. */
+export function listCloudHolders(user: string | undefined, index: RbacIndex): string[] {
+  const principals = new Set(findCloudIdentities(user, index).map(({ principal }) => principal))
+  return principals.size === 1 && !principals.has(user ?? '') ? [`User ${[...principals][0]}`] : []
+}
+
+/** EKS only looks at the principal that has signed in, so acting as it gives none of its policies or groups. */
+export function isOnlyOfCloud({ holder, grants }: Identity): boolean {
+  const ownGrants = grants.filter(grant => grant.holder === holder)
+  return ownGrants.length > 0 && ownGrants.every(({ membership, bound }) => membership ?? bound?.binding.cloudGrant)
 }
 
 export const holderOfUse = ({ namespace, account }: Pick<AccountUse, 'namespace' | 'account'>): string =>

@@ -5,7 +5,10 @@ import { distinctBy } from '../../../../base/distinct-by.ts'
 import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
 import { groupsOfUser, impliedGroups } from '../../../../kubernetes/identities.ts'
+import type { KubernetesObject } from '../../../../objects/object.ts'
 import { canDifferFromText } from '../../../../objects/object.ts'
+import type { Path } from '../../../../yaml/path.ts'
+import { listSubjectsOfIdentity } from '../../evaluate/cloud-subjects.ts'
 import { distinctRoleRules } from '../../evaluate/distinct-rules.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../../evaluate/rbac-index.ts'
 import { formatUnknownRole, unknownGrantReason } from '../../evaluate/results.ts'
@@ -26,6 +29,8 @@ export interface Grant {
   bound: MatchedSubject | undefined
   /** The files replace this default role, and kube-apiserver adds these rules again when it starts. */
   isRestored?: boolean
+  /** Where a cloud's identity gets the group or the name that is bound. */
+  membership?: { object: KubernetesObject; path: Path }
   /** The unknown fact on which the grant depends, as text for a message. */
   condition?: string
 }
@@ -60,7 +65,20 @@ export const groupGrantsByHolder = memoizeByObject((index: RbacIndex): ReadonlyM
   }))
   // If the files replace a default role, kube-apiserver adds its default rules again on startup.
   const restoredGrants = bound.flatMap(grant => restoredGrant(grant, index))
-  return groupBy([...bound, ...defaultGrants, ...userFacingGrants, ...restoredGrants], ({ holder }) => holder)
+  const ofMembers = index.cloudIdentities
+    .flatMap(identity => listSubjectsOfIdentity(identity, index))
+    .filter(({ binding }) => !binding.cloudGrant)
+    .map(({ identity: { principal, object }, path, ...match }) => ({
+      holder: `User ${principal}`,
+      namespace: match.binding.namespace,
+      given: index.roleOf(match.binding),
+      bound: match,
+      membership: { object, path },
+    }))
+  return groupBy(
+    [...bound, ...ofMembers, ...defaultGrants, ...userFacingGrants, ...restoredGrants],
+    ({ holder }) => holder,
+  )
 })
 
 export const holderOfRole = (name: string): string => `ClusterRole ${name}`

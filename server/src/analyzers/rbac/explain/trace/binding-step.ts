@@ -62,6 +62,8 @@ export function formatBindingResult(evaluation: BindingResult, request: RequestA
     const namespace = isEncrypted ? 'its encrypted namespace' : 'the namespace that the template fills in'
     if (hasConditions(scope)) return `${start}, if ${namespace} is ${quoteIfNeeded(request.namespace)}`
     if (evaluation.answer === true || !subject) return start
+    if (subject.isPossibleIdentity)
+      return `${start}, if this user is ${subject.kind === 'Group' ? 'in ' : ''}${formatSubject(subject, '')}`
     return `${start}, if ${isEncrypted ? 'its encrypted values name' : 'the template fills in'} this user`
   }
   if (isRoleUncertain(evaluation)) return `grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`

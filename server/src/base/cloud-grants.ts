@@ -1,0 +1,62 @@
+/** The words by which clouds grant access to the objects of a cluster. UPSTREAM.md has their sources. */
+
+/** The IDs of Azure's roles RBAC Cluster Admin, RBAC Admin, RBAC Writer, RBAC Reader, Cluster Admin and Contributor. */
+const AZURE_ROLE_ID =
+  /\b(?:b1ff04bb-8a4e|3498e952-d568|a7ffa36f-339b|7f6c6a51-bcf8|0ab0b1a8-8aac|ed7f3fbd-7b88)-[\da-f-]{22}/
+
+/** roles/container.clusterAdmin only manages clusters, and grants nothing in them. */
+export const CLOUD_ROLE = new RegExp(
+  [
+    /\broles\/container\.(?:admin|developer|editor|viewer)\b/,
+    /\bAzure Kubernetes Service (?:RBAC[\w ]*|(?:Cluster Admin|Cluster User|Contributor) Role)/,
+    AZURE_ROLE_ID,
+    /\bcluster-access-policy\/\w*/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+)
+
+/** These only count next to a cluster of GKE. */
+export const BASIC_ROLE = /^roles\/(?:owner|editor)$/
+
+/** The arguments of Azure's provider and modules for the admins of AKS, and that of Cloud Posse's module for EKS. */
+export const ADMIN_ARGUMENT = /\b\w*admin_group_object_ids\b|\baccess_entry_map\b/
+
+/** A role, or a setting or command of eksctl or az that grants one. */
+export const CLOUD_GRANT = new RegExp(
+  `${CLOUD_ROLE.source}|\\biamIdentityMappings\\b|\\bcreate iamidentitymapping\\b|\\baad-admin-group-object-ids\\b`,
+)
+
+export const GKE_CLUSTER = /\bresource\s+"?google_container_cluster\b|terraform-google-modules\/kubernetes-engine\b/
+
+export const EKS_MODULE = /terraform-aws-modules\/(?:eks\/aws|terraform-aws-eks)\b/
+
+const IN_TERRAFORM = new RegExp(
+  [
+    CLOUD_ROLE,
+    ADMIN_ARGUMENT,
+    GKE_CLUSTER,
+    /\baws_eks_access_(?:entry|policy_association)\b|\baccess_entries\b|cluster_creator_admin_permissions\b|\bauthentication_mode\b/,
+    /\baws[-_]auth|\bmap_(?:roles|users)\b|\bsystem:masters\b|"roles\/(?:owner|editor)"/,
+    // The role can come from a variable.
+    /"(?:google_(?:project|folder|organization)_iam_(?:member|binding)|azurerm_role_assignment)"[^}]{0,400}?\brole(?:_definition_name)?\s*=\s*(?:[a-z]|"[^"\n]*\$\{)/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+)
+
+/** Whether a text of Terraform may give someone access to a cluster. */
+export const mayGrantCloudAccess = (text: string): boolean => IN_TERRAFORM.test(text)
+
+export const EKS_API_VERSION = 'eks.services.k8s.aws/v1alpha1'
+
+/**
+ * Finds an EKS cluster whose creator is an admin, although no argument says so. That is the default of the resource, and of the
+ * module before version 20. Returns its offset.
+ */
+export function findImplicitCreator(text: string): number | undefined {
+  const match = /^[ \t]*(?:resource\s+"aws_eks_cluster"|source\s*=\s*"terraform-aws-modules\/eks\/aws")/m.exec(text)
+  if (!match || /cluster_creator_admin_permissions|\baccess_entries\b/.test(text)) return undefined
+  const version = /^\s*version\s*=\s*"\D*(\d+)/m.exec(text.slice(match.index))?.[1]
+  return match[0].includes('source') && Number(version) >= 20 ? undefined : match.index
+}

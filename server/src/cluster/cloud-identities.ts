@@ -1,0 +1,158 @@
+/**
+ * Reads who EKS lets in: the ConfigMap aws-auth, and access entries. The reader of Terraform writes its entries in the form of
+ * AWS Controllers for Kubernetes (ACK), so there is one form for both.
+ */
+
+import { EKS_API_VERSION } from '../base/cloud-grants.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { StructReader } from '../objects/struct-reader.ts'
+import { createReader, structAt } from '../objects/struct-reader.ts'
+import { deref } from '../yaml/fields.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { parseDocument } from '../yaml/parse/parse-document.ts'
+import type { Path } from '../yaml/path.ts'
+import { canBecomeText, elidePlaceholders, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
+
+/** An IAM role or user, with the names that it has in the cluster. */
+export interface CloudIdentity {
+  object: KubernetesObject
+  path: Path
+  /** Its ARN, with "…" for each unknown part, or the expression that gives the ARN: "aws_iam_role.admin". */
+  principal: string
+  /** "" for the default. A placeholder stands for a session's name. */
+  username: string
+  groups: readonly { name: string; path: Path }[]
+  policies: readonly AccessPolicy[]
+  isFromAwsAuth: boolean
+}
+
+export interface AccessPolicy {
+  /** "AmazonEKSViewPolicy" */
+  name: string
+  /** [""] for the whole cluster. A name can end in "*". */
+  namespaces: readonly string[]
+  path: Path
+}
+
+/** What one object says about the users of its cluster. */
+export interface CloudAccess {
+  identities: readonly CloudIdentity[]
+  /** True for a cluster with the authentication mode "API". */
+  ignoresAwsAuth?: boolean
+  /** True if a part of aws-auth is invalid, or is filled in by a template. */
+  isIncomplete?: boolean
+}
+
+export function readCloudAccess(object: KubernetesObject): CloudAccess | undefined {
+  const { kind, apiVersion, root, path } = object
+  if (kind === 'ConfigMap') return isAwsAuth(object) ? readAwsAuth(object) : undefined
+  if (apiVersion !== EKS_API_VERSION) return undefined
+  const spec = structAt(createReader(root, path), 'spec')
+  if (kind === 'AccessEntry') return { identities: readAccessEntry(object, spec) }
+  const ignoresAwsAuth = kind === 'Cluster' && structAt(spec, 'accessConfig').text('authenticationMode') === 'API'
+  return ignoresAwsAuth ? { identities: [], ignoresAwsAuth } : undefined
+}
+
+function isAwsAuth({ root, path }: KubernetesObject): boolean {
+  const metadata = structAt(createReader(root, path), 'metadata')
+  return metadata.text('name') === 'aws-auth' && canBecomeText(metadata.text('namespace') || PLACEHOLDER, 'kube-system')
+}
+
+/** EKS rejects such a group in an entry, so "system:masters" makes no admin there. */
+const RESERVED_NAME = /^(?:system|eks|aws|amazon|iam):/
+
+/** An entry of another type is for nodes. */
+function readAccessEntry(object: KubernetesObject, spec: StructReader): CloudIdentity[] {
+  if (!['', 'STANDARD'].includes(spec.text('type'))) return []
+  const policies = spec.structs('accessPolicies').map(policy => {
+    const scope = structAt(policy, 'accessScope')
+    const namespaces = scope.text('type') === 'namespace' ? scope.texts('namespaces') : ['']
+    return { name: policy.text('policyARN').replace(/.*\//, ''), namespaces, path: policy.path }
+  })
+  const principal = elidePlaceholders(spec.text('principalARN'))
+  const groups = readGroups(spec, 'kubernetesGroups').filter(({ name }) => !RESERVED_NAME.test(name))
+  return [
+    { object, path: spec.path, principal, username: spec.text('username'), groups, policies, isFromAwsAuth: false },
+  ]
+}
+
+const readGroups = (owner: StructReader, key: string) =>
+  owner.texts(key).map((name, index) => ({ name, path: [...owner.path, key, index] }))
+
+/** The groups of kubelets, also on Windows and Fargate. */
+const NODE_GROUPS = ['system:bootstrappers', 'system:nodes', 'system:node-proxier', 'eks:kube-proxy-windows']
+
+/** In aws-auth, such an ARN matches no session. */
+const ROLE_WITH_PATH = /:role\/[^/…]+\//
+
+function readAwsAuth(object: KubernetesObject): CloudAccess {
+  const lists = ['mapRoles', 'mapUsers'].map(key => readMappings(object, key))
+  const identities = lists
+    .flatMap(({ items }) => items)
+    .map((item): CloudIdentity => {
+      const arn = elidePlaceholders(item.text('rolearn') || item.text('userarn'))
+      const username = item.text('username')
+      // Without an ARN, only the user name tells two roles apart.
+      const principal = arn === '…' && username !== '' ? elidePlaceholders(username) : arn
+      return {
+        object,
+        path: item.path,
+        principal,
+        username,
+        groups: readGroups(item, 'groups'),
+        policies: [],
+        isFromAwsAuth: true,
+      }
+    })
+    .filter(
+      ({ principal, groups }) =>
+        principal !== '' &&
+        !ROLE_WITH_PATH.test(principal) &&
+        !(groups.length > 0 && groups.every(({ name }) => NODE_GROUPS.includes(name))),
+    )
+  return { identities, isIncomplete: lists.some(({ isIncomplete }) => isIncomplete) }
+}
+
+/** A ConfigMap has the list as a text. The paths of its items go on inside that text. */
+function readMappings({ root, path }: KubernetesObject, key: string): { items: StructReader[]; isIncomplete: boolean } {
+  const node = deref(nodeAt(root, ['data', key]))
+  const document = node?.type === 'scalar' ? parseDocument(node.text) : undefined
+  const list = document ? document.root : node
+  const items = list?.type === 'sequence' ? list.items : []
+  const readers = items.map(({ value }, index) => createReader(value, [...path, 'data', key, index]))
+  const isUnknown = list?.type !== 'sequence' && node?.type === 'scalar' && hasPlaceholder(node.text)
+  const hasUnknownItem = readers.some(item => item.keys().length === 0 || item.texts('groups').some(hasPlaceholder))
+  return { items: readers, isIncomplete: isUnknown || hasUnknownItem || Boolean(document?.problems.length) }
+}
+
+/** Returns the identities that count in one cluster. An entry wins over aws-auth. */
+export function mergeCloudAccess(sources: readonly CloudAccess[]): CloudIdentity[] {
+  const identities = sources.flatMap(source => source.identities)
+  const entries = identities.filter(({ isFromAwsAuth }) => !isFromAwsAuth)
+  if (sources.some(({ ignoresAwsAuth }) => ignoresAwsAuth)) return entries
+  const names = new Set(entries.map(({ principal }) => normalizeArn(principal)))
+  return identities.filter(({ principal, isFromAwsAuth }) => !isFromAwsAuth || !names.has(normalizeArn(principal)))
+}
+
+/** A session's ARN has the name of its role without the role's path, and so has aws-auth. */
+const normalizeArn = (arn: string): string =>
+  arn
+    .replace(/^arn:([^:]*):sts::([^:]*):assumed-role\/([^/]*).*/, 'arn:$1:iam::$2:role/$3')
+    .replace(/(:(?:role|user)\/).*\//, '$1')
+
+/** Whether a user name, an ARN or the ARN of a session means this identity. An unknown account is taken to be the user's. */
+export function isNameOfIdentity(user: string, { principal, username }: CloudIdentity): boolean {
+  if (user === principal) return true
+  const arn = normalizeArn(principal)
+  // A session's name alone can be anyone's.
+  if (/\w/.test(username) && canBecomeText(username, user)) return true
+  return /:(?:role|user)\/[^…]+$/.test(arn) && canBecomeText(toArnPattern(arn), normalizeArn(user))
+}
+
+/** Whether an ARN can be that of an identity whose name the files do not decide. */
+export function mayBeNameOfIdentity(user: string, { principal }: CloudIdentity): boolean {
+  const pattern = principal.startsWith('arn:') ? toArnPattern(normalizeArn(principal)) : PLACEHOLDER
+  return user.startsWith('arn:') && canBecomeText(pattern, normalizeArn(user))
+}
+
+const toArnPattern = (arn: string): string => arn.replace(/…(?:\(.*?\))?/g, PLACEHOLDER)
