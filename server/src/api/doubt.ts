@@ -64,7 +64,7 @@ const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
     sentence: about => `${about} rejects it`,
     advice: RUN_CHECK,
   },
-  'cannot-render': describeFact('cannot be rendered', 'It cannot be rendered'),
+  'cannot-render': { label: () => 'cannot be rendered', sentence: (about = 'It') => `${about} cannot be rendered` },
   'required-values': {
     ...describeFact('not set', 'Helm fails without further values'),
     advice: 'If you pass them, list that target in .whichrule.yaml.',
@@ -98,12 +98,6 @@ const withMessage = (text: string, message: string | undefined): string => (mess
 /** Names what an answer depends on: "the chart of HelmRelease shop/db at apps/db.yaml:7 (not downloaded)". */
 export const formatDoubtedSource = (title: string, { why, about, message }: Doubt, place?: string): string =>
   `${place?.startsWith(`${title}:`) ? place : [title, place].filter(Boolean).join(' at ')} (${withMessage(REASONS[why].label(about), message)})`
-
-/** The reasons of many sources, without their details: "not downloaded, or invalid". */
-export function formatDoubtLabels(doubts: readonly Doubt[]): string {
-  const labels = doubts.map(({ why, about }) => REASONS[why].label(why === 'rejected' ? about : undefined))
-  return [...new Set(labels)].slice(0, 3).join(', or ')
-}
 
 /** "The chart is not downloaded", without a period. */
 export const formatDoubtSentence = ({ why, about, message }: Doubt): string =>

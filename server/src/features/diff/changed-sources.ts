@@ -22,7 +22,10 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { findChangedFiles } from './inputs/changed-files.ts'
 import { causeOfObject, toNotCompared } from './omissions/omission.ts'
 
-const UNKNOWN_SERVER: Doubt = { why: 'outside-files', about: 'what the new source contains' }
+const UNKNOWN_SERVER: Doubt = {
+  why: 'outside-files',
+  about: 'whether that address serves the files that were compared',
+}
 
 /**
  * Finds a cluster's Flux and Argo CD objects that pull from a new address or revision. Skips addresses that a gap

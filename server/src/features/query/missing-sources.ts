@@ -4,6 +4,7 @@ import type { ExplainOptions, Remedy } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
+import { listAnd, NAMES_LIMIT, shortenList } from '../../base/wording.ts'
 import { canBeDownloaded, type Gap, listGapNames, needsValues, remoteSourceOf } from '../../cluster/gap.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { nameDependency } from '../../workspace/charts/install.ts'
@@ -74,16 +75,21 @@ export function findRemedy(gaps: readonly Gap[]): Remedy {
     return { id: 'build-dependencies', text: 'Run "helm dependency build"' }
   if (gaps.some(needsValues)) return SET_VALUES
   const names = listGapNames(gaps)
-  if (names.length > 0) return { id: 'assume-empty', text: adviseAssumeEmpty(names) }
+  if (names.length > 0)
+    return {
+      id: 'assume-empty',
+      text: adviseAssumeEmpty(
+        names,
+        gaps.some(({ name }) => name === undefined),
+      ),
+    }
   return { id: 'list-targets', text: 'For details, run "whichrule targets"' }
 }
 
-function adviseAssumeEmpty(names: readonly string[]): string {
-  const start =
-    names.length > 1
-      ? 'They cannot be downloaded. To assume that they add'
-      : 'It cannot be downloaded. To assume that it adds'
-  return `${start} nothing, ${formatAssumeEmptyEdit(names)}`
+function adviseAssumeEmpty(names: readonly string[], hasOthers: boolean): string {
+  const [pronoun, adds] = names.length > 1 ? ['They', 'they add'] : ['It', 'it adds']
+  const subject = hasOthers ? listAnd(shortenList(names, NAMES_LIMIT)) : pronoun
+  return `${subject} cannot be downloaded. To assume that ${adds} nothing, ${formatAssumeEmptyEdit(names)}`
 }
 
 function formatAssumeEmptyEdit(names: readonly string[]): string {

@@ -100,9 +100,9 @@ function addCalls(plans: InstallPlan[], script: ChartFile, programs: readonly Pr
     .filter(({ parts }) =>
       parts.some(part => (part !== script || isMakefile(part)) && mentionsScript(part.text(), script)),
     )
-    .map(({ file, parts }) => ({
+    .map(({ parts, file }) => ({
       parts,
-      title: `the call from ${fileNameOfPath(file.path)}`,
+      title: `a call of ${fileNameOfPath(script.path)}`,
       origin: locateText(
         parts.find(part => mentionsScript(part.text(), script)) ?? file,
         fileNameOfPath(script.path),

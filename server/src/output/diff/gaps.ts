@@ -27,13 +27,14 @@ export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
       if (line.omission && label)
         return { ...line, text: `${line.text} ${label}`, omission: { ...line.omission, label } }
       const gap = gapToState(lines, i)
-      return gap === undefined ? line : { ...line, gap: `depends on ${referTo(gap)}${moreGapsOf(lines[i])}` }
+      return gap === undefined ? line : { ...line, gap: `depends on ${moreGapsOf(lines[i])}${referTo(gap)}` }
     }),
   }))
 }
 
+/** Naming only the first source would suggest that it is the cause. */
 const moreGapsOf = (line: DraftLine | undefined): string =>
-  (line?.dependsOn?.length ?? 0) > 1 ? ' and other sources that were not read' : ''
+  (line?.dependsOn?.length ?? 0) > 1 ? 'several sources that were not read, such as ' : ''
 
 /** The first gap of a line; undefined if the line above says the same. */
 function gapToState(lines: readonly DraftLine[], index: number): string | undefined {

@@ -51,11 +51,21 @@ function toBlock(items: readonly [NotCompared, ...NotCompared[]], advice?: strin
     titles: isError ? [BROKEN_TITLE] : [],
     location: undefined,
     targets,
-    lines: groupByChange(items)
-      .map(toLine)
-      .sort((a, b) => lineOf(a) - lineOf(b)),
+    lines: joinSubjects(groupByChange(items).map(toLine)).sort((a, b) => lineOf(a) - lineOf(b)),
     doubt: [...describeDoubts(items), ...(advice ? [advice] : []), ...affects].join(' '),
   }
+}
+
+/** One edited line can do the same to several charts. */
+function joinSubjects(lines: readonly DraftLine[]): DraftLine[] {
+  const groups = groupBy(lines, line => JSON.stringify([lineOf(line), { ...line.omission?.change, subject: '' }]))
+  return Array.from(groups.values(), ([first, ...others]) => {
+    if (!first.omission || others.length === 0) return first
+    const subjects = [first, ...others].flatMap(({ omission }) => omission?.change.subject ?? [])
+    const change = { ...first.omission.change, subject: listAnd(shortenList(subjects, NAMES_LIMIT)) }
+    const reasons = distinct([first, ...others].flatMap(line => line.reasons ?? []))
+    return { ...first, text: formatChange(change), omission: { ...first.omission, change }, reasons }
+  })
 }
 
 const lineOf = ({ omission }: DraftLine): number => omission?.changedLine?.range?.start.line ?? 0

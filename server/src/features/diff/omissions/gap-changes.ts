@@ -46,9 +46,10 @@ export function describeEditedGap(gap: Gap, version: Version, { snapshots, compa
     isEdited && template !== undefined && snapshots[version].project().fileAt(place.path)?.text() === template
   const owners = comparison[version].filter(({ gaps }) => gaps.some(({ id }) => id === gap.id))
   const subject = gap.cause.type === 'values' && !gap.isUnreadPart ? gap.title : (gap.subject ?? gap.title)
+  const doubt = doubtOfGap(gap)
   return {
-    ...doubtOfGap(gap),
-    about: nameUnreadPart(gap, snapshots[version]),
+    ...doubt,
+    about: isInTemplate && doubt.why === 'cannot-render' ? 'The template' : nameUnreadPart(gap, snapshots[version]),
     reason: describeGap(gap),
     change: isInTemplate
       ? { action: actionOnFile(place.path, snapshots), subject: describeTemplate(template) ?? subject }
@@ -66,7 +67,7 @@ function listNamedPaths({ cause }: Gap): readonly string[] {
 /** In a sentence of its own, "it" could also mean the changed file. An error can be far from the changed line. */
 function nameUnreadPart(gap: Gap, snapshot: Snapshot): string | undefined {
   const { why, about, message } = doubtOfGap(gap)
-  const hasError = why === 'invalid' || (gap.isUnreadPart && message !== undefined)
+  const hasError = why === 'invalid' || why === 'cannot-render' || (gap.isUnreadPart && message !== undefined)
   if (hasError && gap.origin) return formatGapPlace(gap, snapshot)
   if (gap.isUnreadPart) return gap.subject
   if (about !== undefined) return about
