@@ -19,8 +19,9 @@ export const CLOUD_ROLE = new RegExp(
 /** These only count next to a cluster of GKE. */
 export const BASIC_ROLE = /^roles\/(?:owner|editor)$/
 
-/** The arguments of Azure's provider and modules for the admins of AKS, and that of Cloud Posse's module for EKS. */
-export const ADMIN_ARGUMENT = /\b\w*admin_group_object_ids\b|\baccess_entry_map\b/
+/** The arguments of Azure's provider and modules for the admins of AKS, and those of other modules for EKS. */
+export const ADMIN_ARGUMENT =
+  /\b(?:\w*admin_group_object_ids|access_entr(?:y_map|ies)|(?:aws_auth|map)_(?:roles|users)|enable_cluster_creator_admin_permissions)\b/
 
 /** A role, or a setting or command of eksctl or az that grants one. */
 export const CLOUD_GRANT = new RegExp(
@@ -36,8 +37,9 @@ const IN_TERRAFORM = new RegExp(
     CLOUD_ROLE,
     ADMIN_ARGUMENT,
     GKE_CLUSTER,
-    /\baws_eks_access_(?:entry|policy_association)\b|\baccess_entries\b|cluster_creator_admin_permissions\b|\bauthentication_mode\b/,
-    /\baws[-_]auth|\bmap_(?:roles|users)\b|\bsystem:masters\b|"roles\/(?:owner|editor)"/,
+    EKS_MODULE,
+    /\bresource\s+"?aws_eks_(?:cluster|access_entry|access_policy_association)\b/,
+    /\baws[-_]auth|\bsystem:masters\b|"roles\/(?:owner|editor)"/,
     // The role can come from a variable.
     /"(?:google_(?:project|folder|organization)_iam_(?:member|binding)|azurerm_role_assignment)"[^}]{0,400}?\brole(?:_definition_name)?\s*=\s*(?:[a-z]|"[^"\n]*\$\{)/,
   ]
@@ -60,3 +62,22 @@ export function findImplicitCreator(text: string): number | undefined {
   const version = /^\s*version\s*=\s*"\D*(\d+)/m.exec(text.slice(match.index))?.[1]
   return match[0].includes('source') && Number(version) >= 20 ? undefined : match.index
 }
+
+/** Terraform's resource, the EKS module, and eksctl's file. */
+const CLUSTER_DEFINITION =
+  /^[ \t]*(?:resource[ \t]+"aws_eks_cluster"|source[ \t]*=[ \t]*"terraform-aws-modules\/eks\/aws"|apiVersion:[ \t]*["']?eksctl\.io\/)/gm
+
+/** In this mode, EKS only reads access entries. */
+const API_MODE = /^[^#\n]*?\bauthentication(?:_m|M)ode[ \t]*[:=][ \t]*["']?API\b/gm
+
+const countMatches = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0
+
+/** Whether each EKS cluster in these texts is written with the mode API. Returns undefined if they define none. */
+export function hasOnlyApiMode(texts: readonly string[]): boolean | undefined {
+  const definitions = texts.filter(text => text.includes('eks') && countMatches(text, CLUSTER_DEFINITION) > 0)
+  if (definitions.length === 0) return undefined
+  return definitions.every(text => countMatches(text, CLUSTER_DEFINITION) <= countMatches(text, API_MODE))
+}
+
+/** In a file with a grant, these say who gets it, or where. */
+export const CLOUD_MEMBER = /\barn:aws[\w-]*:iam::\S*:(?:role|user)\/[\w+=,.@-]*|\btype\W+cluster\b/

@@ -37,7 +37,7 @@ export interface AccessPolicy {
 /** What one object says about the users of its cluster. */
 export interface CloudAccess {
   identities: readonly CloudIdentity[]
-  /** True for a cluster with the authentication mode "API". */
+  /** Set for a cluster, and true if it has the authentication mode "API". */
   ignoresAwsAuth?: boolean
   /** True if a part of aws-auth is invalid, or is filled in by a template. */
   isIncomplete?: boolean
@@ -49,8 +49,8 @@ export function readCloudAccess(object: KubernetesObject): CloudAccess | undefin
   if (apiVersion !== EKS_API_VERSION) return undefined
   const spec = structAt(createReader(root, path), 'spec')
   if (kind === 'AccessEntry') return { identities: readAccessEntry(object, spec) }
-  const ignoresAwsAuth = kind === 'Cluster' && structAt(spec, 'accessConfig').text('authenticationMode') === 'API'
-  return ignoresAwsAuth ? { identities: [], ignoresAwsAuth } : undefined
+  const ignoresAwsAuth = structAt(spec, 'accessConfig').text('authenticationMode') === 'API'
+  return kind === 'Cluster' ? { identities: [], ignoresAwsAuth } : undefined
 }
 
 function isAwsAuth({ root, path }: KubernetesObject): boolean {
@@ -85,32 +85,42 @@ const NODE_GROUPS = ['system:bootstrappers', 'system:nodes', 'system:node-proxie
 /** In aws-auth, such an ARN matches no session. */
 const ROLE_WITH_PATH = /:role\/[^/…]+\//
 
+export const areNodeGroups = (groups: readonly string[]): boolean =>
+  groups.length > 0 && groups.every(name => NODE_GROUPS.includes(name))
+
 function readAwsAuth(object: KubernetesObject): CloudAccess {
-  const lists = ['mapRoles', 'mapUsers'].map(key => readMappings(object, key))
+  const lists = ['mapRoles', 'mapUsers'].map(key => ({ key, ...readMappings(object, key) }))
   const identities = lists
-    .flatMap(({ items }) => items)
-    .map((item): CloudIdentity => {
-      const arn = elidePlaceholders(item.text('rolearn') || item.text('userarn'))
-      const username = item.text('username')
-      // Without an ARN, only the user name tells two roles apart.
-      const principal = arn === '…' && username !== '' ? elidePlaceholders(username) : arn
-      return {
-        object,
-        path: item.path,
-        principal,
-        username,
-        groups: readGroups(item, 'groups'),
-        policies: [],
-        isFromAwsAuth: true,
-      }
+    .flatMap(({ key, items }) => {
+      const writtenArns = Array.from(readWrittenList(object, key).matchAll(ARN_LINE), ([, arn = '']) => arn.trim())
+      return items.map((item, index) =>
+        readMapping(object, item, writtenArns.length === items.length ? writtenArns[index] : undefined),
+      )
     })
-    .filter(
-      ({ principal, groups }) =>
-        principal !== '' &&
-        !ROLE_WITH_PATH.test(principal) &&
-        !(groups.length > 0 && groups.every(({ name }) => NODE_GROUPS.includes(name))),
-    )
+    .filter(({ principal }) => principal !== '' && !ROLE_WITH_PATH.test(principal))
+    .filter(({ groups }) => !areNodeGroups(groups.map(({ name }) => name)))
   return { identities, isIncomplete: lists.some(({ isIncomplete }) => isIncomplete) }
+}
+
+const ARN_LINE = /^[ -]*(?:role|user)arn: *["']?([^\n"']*)/gim
+
+/** Returns a list with its variables as they are written. */
+function readWrittenList({ root, document, rendered }: KubernetesObject, key: string): string {
+  const node = deref(nodeAt(root, ['data', key]))
+  return node && !rendered ? document.text.slice(node.start, node.end) : ''
+}
+
+/** The authenticator decodes an item as JSON, which ignores the case of keys. */
+function readMapping(object: KubernetesObject, item: StructReader, writtenArn: string | undefined): CloudIdentity {
+  const findKey = (...names: string[]) => item.keys().find(key => names.includes(key.toLowerCase())) ?? ''
+  const arn = elidePlaceholders(item.text(findKey('rolearn', 'userarn')))
+  const username = item.text(findKey('username'))
+  // Only its variable or its user name tells a role with an unknown name from another.
+  const variable = arn.endsWith('…') ? /(?:\$\{?\w+\}?|\{\{[^{}]*\}\})$/.exec(writtenArn ?? '')?.[0] : undefined
+  const hint = variable ?? (arn.endsWith('…') ? elidePlaceholders(username) : '')
+  const principal = arn === '…' ? hint || arn : arn + (hint && `(${hint})`)
+  const groups = readGroups(item, findKey('groups'))
+  return { object, path: item.path, principal, username, groups, policies: [], isFromAwsAuth: true }
 }
 
 /** A ConfigMap has the list as a text. The paths of its items go on inside that text. */
@@ -129,14 +139,16 @@ function readMappings({ root, path }: KubernetesObject, key: string): { items: S
 export function mergeCloudAccess(sources: readonly CloudAccess[]): CloudIdentity[] {
   const identities = sources.flatMap(source => source.identities)
   const entries = identities.filter(({ isFromAwsAuth }) => !isFromAwsAuth)
-  if (sources.some(({ ignoresAwsAuth }) => ignoresAwsAuth)) return entries
+  const modes = sources.flatMap(({ ignoresAwsAuth }) => ignoresAwsAuth ?? [])
+  if (modes.length > 0 && !modes.includes(false)) return entries
   const names = new Set(entries.map(({ principal }) => normalizeArn(principal)))
   return identities.filter(({ principal, isFromAwsAuth }) => !isFromAwsAuth || !names.has(normalizeArn(principal)))
 }
 
-/** A session's ARN has the name of its role without the role's path, and so has aws-auth. */
+/** A session's ARN has the name of its role without the role's path, and so has aws-auth. IAM ignores the case of names. */
 const normalizeArn = (arn: string): string =>
   arn
+    .toLowerCase()
     .replace(/^arn:([^:]*):sts::([^:]*):assumed-role\/([^/]*).*/, 'arn:$1:iam::$2:role/$3')
     .replace(/(:(?:role|user)\/).*\//, '$1')
 
@@ -156,3 +168,9 @@ export function mayBeNameOfIdentity(user: string, { principal }: CloudIdentity):
 }
 
 const toArnPattern = (arn: string): string => arn.replace(/…(?:\(.*?\))?/g, PLACEHOLDER)
+
+/** Whether two principals differ only in an account that one of them leaves unknown. */
+export function mayBeSamePrincipal(a: string, b: string): boolean {
+  const withoutAccount = (arn: string) => normalizeArn(arn).replace(/^arn:[^:]*:iam::[^:]*/, '')
+  return a !== b && [a, b].some(arn => /^arn:[^/]*…[^/]*:/.test(arn)) && withoutAccount(a) === withoutAccount(b)
+}

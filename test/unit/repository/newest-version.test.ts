@@ -12,6 +12,7 @@ const TABLES_REVIEWED_FOR: Readonly<Record<string, Minor>> = {
   'kubernetes/data/feature-gates.json': 37,
   'kubernetes/data/well-known.json': 37,
   'kubernetes/data/extra-resources.json': 37,
+  'kubernetes/data/eks-access-policies.json': 37,
   'analyzers/audit-policy/model/schema.ts': 37,
   'analyzers/csi-driver/model/schema.ts': 37,
   'analyzers/network-policy/model/schema.ts': 37,

@@ -2,7 +2,7 @@
 
 import type { Diff, NotCompared } from '../../api/diff.ts'
 import { formatDoubtedSource } from '../../api/doubt.ts'
-import { CLOUD_GRANT } from '../../base/cloud-grants.ts'
+import { CLOUD_GRANT, CLOUD_MEMBER } from '../../base/cloud-grants.ts'
 import { isInstallerFileName, isTerraformFile, toTypedPath } from '../../base/file-names.ts'
 import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
@@ -49,7 +49,10 @@ export function listUnreadLines(
     .filter(({ path }) => !listedPaths.has(path))
     .filter(each => !VERSIONS.some(version => each[otherVersion(version)] === '' && hasMoved(version, each[version])))
     .flatMap(({ path, ...versions }) => {
-      const changed = findChangedWord(versions, isTerraformFile(path) ? [] : [CLOUD_GRANT])
+      const changed = findChangedWord(
+        versions,
+        !isTerraformFile(path) && CLOUD_GRANT.test(versions.after) ? [CLOUD_GRANT, CLOUD_MEMBER] : [],
+      )
       if (!changed) return []
       const { word, version, statement } = changed
       const line = splitLines(versions[version]).findIndex(

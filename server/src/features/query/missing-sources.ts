@@ -74,6 +74,8 @@ export function findRemedy(gaps: readonly Gap[]): Remedy {
   if (gaps.some(({ cause }) => cause.type === 'dependency'))
     return { id: 'build-dependencies', text: 'Run "helm dependency build"' }
   if (gaps.some(needsValues)) return SET_VALUES
+  if (gaps.length > 0 && gaps.every(({ cloudGrant }) => cloudGrant))
+    return { id: 'ask-cloud', text: 'Check that in the cloud' }
   const names = listGapNames(gaps)
   if (names.length > 0)
     return {

@@ -1,8 +1,8 @@
 /** Reads Terraform: one plan for each root module and named tfvars file. No state, provider or remote module is read. */
 
 import type { HclParser } from '../../api/hcl.ts'
-import { GKE_CLUSTER } from '../../base/cloud-grants.ts'
-import { fileNameOfPath, isTerraformVariablesFile } from '../../base/file-names.ts'
+import { GKE_CLUSTER, hasOnlyApiMode } from '../../base/cloud-grants.ts'
+import { fileNameOfPath, isTerraformFile, isTerraformVariablesFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
@@ -13,6 +13,7 @@ import { type Answers, areAnswersCurrent, Lookup } from '../lookup.ts'
 import type { InstalledManifest, InstallerFiles, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
 import { listTerraformCommands } from './apply-commands.ts'
+import type { CloudFacts } from './cloud/cloud-access.ts'
 import { readCloudBlocks } from './cloud/cloud-access.ts'
 import { listDeclarationsOf } from './declared-resources.ts'
 import { readTerraformManifest } from './manifests.ts'
@@ -36,13 +37,14 @@ interface Root {
   file: ChartFile
   /** The files of all modules that it reaches. */
   files: readonly ChartFile[]
-  /** True if any module of the repository creates a cluster of GKE. */
-  hasGke: boolean
+  cloudFacts: CloudFacts
 }
 
 /** What one alias of the providers installs. */
 type Contents = Pick<InstallPlan, 'releases' | 'manifests' | 'declarations' | 'unread' | 'cloudGrants'> & {
   alias: string
+  /** True if `alias` is the name of an EKS cluster, and not of a provider. */
+  isOfCloud?: boolean
 }
 
 function describeUnread(file: ChartFile, cause: Pick<Unknown, 'why' | 'message'>): Unknown {
@@ -58,7 +60,7 @@ function readManifest(resource: ResourceInstance, passivePaths: Set<string>): In
 }
 
 function evaluateRoot(
-  { module, modules, outsideVariables, hasGke }: Root,
+  { module, modules, outsideVariables, cloudFacts }: Root,
   environment: Environment,
   access: Pick<Run, 'lookup' | 'parser' | 'readPaths'>,
   passivePaths: Set<string>,
@@ -97,23 +99,23 @@ function evaluateRoot(
     declarations: ofAlias.filter(({ type }) => type !== 'module').flatMap(listDeclarationsOf),
     unread,
   }))
-  return ofCloud.length > 0 ? withCloudAccess(contents, ofCloud, hasGke) : contents
+  return ofCloud.length > 0 ? withCloudAccess(contents, ofCloud, cloudFacts) : contents
 }
 
 /** The identities of a module's only cluster go with what its default providers install. Each of several clusters is an installation. */
 function withCloudAccess(
   contents: readonly Contents[],
   resources: readonly ResourceInstance[],
-  hasGke: boolean,
+  cloudFacts: CloudFacts,
 ): Contents[] {
   const declarations = resources
     .filter(({ block }) => block.labels[0]?.startsWith('aws_eks_access_'))
     .flatMap(listDeclarationsOf)
-  const clusters = readCloudBlocks(resources, hasGke)
+  const clusters = readCloudBlocks(resources, cloudFacts)
   const [only] = contents.length === 1 ? contents : []
   const merged = clusters.map(({ cluster, manifests, cloudGrants }): Contents => {
     const base = (cluster === '' && only) ||
-      contents.find(({ alias }) => alias === cluster) || { alias: cluster, releases: [], unread: [] }
+      contents.find(({ alias }) => alias === cluster) || { alias: cluster, isOfCloud: true, releases: [], unread: [] }
     return {
       ...base,
       manifests: [...(base.manifests ?? []), ...manifests],
@@ -164,7 +166,7 @@ function readEnvironment(
   const isSure =
     Array.isArray(result) &&
     !result.some(({ unread, manifests }) => unread.length > 0 || manifests?.some(canReadSettings))
-  return (!result || result instanceof RenderError ? [failure()] : result).map(({ alias, ...contents }) => {
+  return (!result || result instanceof RenderError ? [failure()] : result).map(({ alias, isOfCloud, ...contents }) => {
     const unreadText = contents.unread
       .filter(({ affectsAllObjects }) => affectsAllObjects)
       .map(({ text }) => text)
@@ -180,7 +182,7 @@ function readEnvironment(
       replacesDefaults: true,
       isPublished,
       assumptions: isReusable(root) ? [`${nameModule(module)} is applied with the defaults of its variables`] : [],
-      circumstances: listCircumstances(root, environment, alias),
+      circumstances: listCircumstances(root, environment, isOfCloud ? '' : alias),
       file,
       inputs,
       passiveInputs: isSure ? inputs.filter(path => !activePaths.has(path)) : [],
@@ -198,7 +200,7 @@ function readRootOnce(root: Root, files: InstallerFiles): InstallPlan[] {
   // A missing file is a new object in each run.
   const versions = Array.from(otherFiles, file => (file.unreadReason ? file.text() : file))
   const uses = root.environments.flatMap(({ name, callers }) => [name, ...callers.map(({ path }) => path)])
-  const inputs = [files.hclParser, root.hasGke, ...uses, ...root.files, ...versions]
+  const inputs = [files.hclParser, ...Object.values(root.cloudFacts), ...uses, ...root.files, ...versions]
   const known = cache.get(root.file)
   const isSame = known?.inputs.length === inputs.length && known.inputs.every((input, i) => input === inputs[i])
   if (isSame && areAnswersCurrent(known.answers, files)) return known.plans
@@ -228,7 +230,11 @@ export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
   const usedFiles = files.files.filter(({ path }) => !files.isForTest?.(path))
   const finders = [findScriptVariables(usedFiles, files.root), findTerragruntInputs(usedFiles, files)]
   const allCommands = listTerraformCommands(usedFiles, files)
-  const hasGke = [...modules.relevant].some(module => module.files.some(file => GKE_CLUSTER.test(file.text())))
+  const texts = usedFiles.filter(({ path }) => isTerraformFile(path)).map(file => file.text())
+  const cloudFacts = {
+    hasGke: texts.some(text => GKE_CLUSTER.test(text)),
+    hasOnlyApiMode: hasOnlyApiMode(texts) === true,
+  }
   for (const module of roots) {
     const candidates = [
       ...(variablesFiles.get(module) ?? []),
@@ -245,6 +251,9 @@ export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
       module.files.find(needsHclParser) ??
       module.files[0]
     if (file)
-      yield* readRootOnce({ module, modules, environments, outsideVariables, file, files: reachedFiles, hasGke }, files)
+      yield* readRootOnce(
+        { module, modules, environments, outsideVariables, file, files: reachedFiles, cloudFacts },
+        files,
+      )
   }
 }

@@ -28,7 +28,7 @@ export function readResourceMember(
   if (/^(?:name|namespace|manifest|principal_arn|cluster_name)$|cidr/.test(name)) return readIfSet(block, name, scope)
   if (type === 'kubernetes_manifest' && name === 'object')
     return completeObject(readAttribute(block, 'manifest', scope))
-  if (type === 'helm_release' && name === 'id') return readIfSet(block, 'name', scope)
+  if ((type === 'helm_release' || type === 'aws_eks_cluster') && name === 'id') return readIfSet(block, 'name', scope)
   const [metadata] = listNestedBlocks(block, 'metadata', scope)
   if (!metadata || !type.startsWith('kubernetes_')) return undefined
   const member = (field: string) => readIfSet(metadata.block, field, metadata.scope)

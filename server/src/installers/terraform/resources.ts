@@ -108,7 +108,7 @@ const CLOUD_RESOURCE =
 function mayGrantAccess({ block, file }: PlacedBlock, { module }: ModuleCall): boolean {
   const [type = ''] = block.labels
   if (block.type === 'module') return readLocalSource(block) === undefined && mentionsCloudAccess(module)
-  if (block.type !== 'resource') return false
+  if (block.type !== 'resource') return block.type === 'data' && type === 'google_iam_policy'
   return (
     CLOUD_RESOURCE.test(type) ||
     (type.startsWith('kubernetes_config_map') && file.text().slice(block.start, block.end).includes('aws-auth'))

@@ -32,7 +32,10 @@ export const createFileLookups = (snapshot: Snapshot): FileLookups => ({
 })
 
 const mayDescribeCluster = (file: SourceFile): boolean =>
-  isYamlFileName(file.path) || isTerraformFile(file.path) || isScriptFileName(toTypedPath(file))
+  isYamlFileName(file.path) ||
+  isTerraformFile(file.path) ||
+  /\.(?:tf\.json|hcl)$/.test(file.path) ||
+  isScriptFileName(toTypedPath(file))
 
 /** Creates a test for a name in any build or file, also in disabled files, templates and rejected objects. */
 function createFileSearch(snapshot: Snapshot): FileSearch {

@@ -6,12 +6,12 @@ import { IN_TARGET } from '../../cluster/gap.ts'
 import type { NamedCloudGrant } from '../../installers/plan.ts'
 
 export function toCloudGap({ id, role, origin, members, isEvaluated }: NamedCloudGrant): Gap {
-  const names = listAnd(shortenList([...new Set(members.map(({ title }) => title))], PHRASES_LIMIT))
+  const names = listAnd(shortenList([...new Set(members.map(({ title }) => title).filter(Boolean))], PHRASES_LIMIT))
   return {
     id: `cloud ${id}`,
     title: `the access ${names && `of ${names} `}through ${role}`,
     subject: role,
-    ...(isEvaluated && { why: 'unknown-value', about: 'a result of the provider', isOnlyForDiff: true }),
+    ...(isEvaluated && { why: 'outside-files', about: 'whether it is still the same one', isOnlyForDiff: true }),
     origin,
     cause: { type: 'unsupported' },
     scope: { ...IN_TARGET, kinds: [] },

@@ -10,7 +10,7 @@ import { findCloudIdentities } from '../evaluate/cloud-subjects.ts'
 import type { Grantee } from '../evaluate/rbac-index.ts'
 import { buildNewRoleCandidateEdit } from './new-role.ts'
 
-const NO_GROUP = 'Its access entry has no group to which a role could be bound. Add one, or associate an access policy'
+const NO_GROUP = 'EKS gives it no group to which a role could be bound. Add one to its access entry or to aws-auth'
 
 const NO_ENTRY =
   'The name of a session changes. Add the access entry of its role to the files, or name one of its groups with --as-group'
@@ -25,7 +25,10 @@ export function findCloudEdits(
 ): Pick<Denial, 'candidateEdits' | 'reason'> | undefined {
   const { user, index } = grantee
   const identities = findCloudIdentities(user, index)
-  if (identities.length === 0 && !isSession(user)) return undefined
+  const hasFixedName =
+    identities.some(({ username }) => username === user) ||
+    (!isSession(user) && user.includes(':user/') && identities.every(({ username }) => username === ''))
+  if (hasFixedName || (identities.length === 0 && !isSession(user))) return undefined
   const ownGroups = [...grantee.groups, ...identities.flatMap(({ groups }) => groups.map(({ name }) => name))]
   const countMembers = (group: string) =>
     index.cloudIdentities.filter(({ groups }) => groups.some(({ name }) => name === group)).length
@@ -46,8 +49,5 @@ export function findCloudEdits(
           subject.name === boundGroup || identities.some(({ principal }) => principal === subject.name),
       })),
     }
-  const hasFixedName =
-    identities.some(({ username }) => username === user) ||
-    (!isSession(user) && /:user\//.test(user) && identities.every(({ username }) => username === ''))
-  return hasFixedName ? undefined : { candidateEdits: [], reason: identities.length > 0 ? NO_GROUP : NO_ENTRY }
+  return { candidateEdits: [], reason: identities.length > 0 ? NO_GROUP : NO_ENTRY }
 }

@@ -40,7 +40,7 @@ function createBinding(
   { cloudGrant, role, namespace, path }: CloudBinding,
 ): IndexedBinding {
   const common = { path, apiGroup: '', incomplete: false }
-  const source = isFromAwsAuth ? 'aws-auth' : 'EKS access entry'
+  const source = isFromAwsAuth ? 'aws-auth' : 'an EKS access entry'
   return {
     object,
     cloudGrant,
@@ -59,7 +59,7 @@ function createBinding(
 
 /** The scope of an access policy can be a pattern, such as "dev-*". */
 export const matchesScope = ({ cloudGrant, namespace: scope }: IndexedBinding, namespace: string): boolean =>
-  cloudGrant === 'policy' &&
-  namespace !== '' &&
-  scope.includes('*') &&
-  canBecomeText(scope.replaceAll('*', PLACEHOLDER), namespace)
+  cloudGrant === 'policy' && scope.includes('*') && matchesScopePattern(scope, namespace)
+
+export const matchesScopePattern = (pattern: string, namespace: string): boolean =>
+  namespace !== '' && canBecomeText(pattern.replaceAll('*', PLACEHOLDER), namespace)

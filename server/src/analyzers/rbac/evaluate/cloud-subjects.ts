@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import type { CloudIdentity } from '../../../cluster/cloud-identities.ts'
 import { isNameOfIdentity, mayBeNameOfIdentity } from '../../../cluster/cloud-identities.ts'
 import type { Path } from '../../../yaml/path.ts'
+import { canBecomeText, elidePlaceholders, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { listCloudBindings } from './cloud-bindings.ts'
 import type { MatchedSubject, RbacIndex } from './rbac-index.ts'
 
@@ -49,7 +50,29 @@ export function listCloudSubjects(
     binding,
     subject: { ...subject, isPossibleIdentity: true },
   })
-  return { certain: matches.filter(isCertain), possible: matches.filter(match => !isCertain(match)).map(asPossible) }
+  const ofSessions = listSessionSubjects(user ?? '', identities, index)
+  return {
+    certain: [...matches.filter(isCertain), ...ofSessions.certain],
+    possible: [...matches.filter(match => !isCertain(match)), ...ofSessions.possible].map(asPossible),
+  }
+}
+
+/** Finds the bindings of a user name such as "ci:{{SessionName}}". Whoever has the role chooses that name. */
+function listSessionSubjects(user: string, identities: readonly CloudIdentity[], index: RbacIndex) {
+  const patterns = user.startsWith('arn:') ? identities.map(({ username }) => username).filter(hasPlaceholder) : []
+  const session = /:assumed-role\/[^/]+\/(.+)/.exec(user)?.[1]
+  const matches = patterns.flatMap(pattern =>
+    index.bindings.flatMap(binding =>
+      binding.model.subjects
+        .filter(({ kind, name }) => !binding.cloudGrant && kind === 'User' && canBecomeText(pattern, name))
+        .map(subject => ({
+          binding,
+          subject,
+          isOwn: elidePlaceholders(pattern).replace('…', session ?? '') === subject.name,
+        })),
+    ),
+  )
+  return { certain: matches.filter(({ isOwn }) => isOwn), possible: session === undefined ? matches : [] }
 }
 
 export function findCloudIdentities(user: string | undefined, { cloudIdentities }: RbacIndex): CloudIdentity[] {

@@ -3,6 +3,7 @@ import { hasEncryptedValues, isOnlyEncrypted } from '../../../objects/object.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { atEntry, type Place } from '../../../yaml/path.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
 import type { Truth } from '../../contract/truth.ts'
 import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model/model.ts'
 import { formatSubject } from '../model/words.ts'
@@ -149,7 +150,8 @@ export function formatUnknownRole(
 /** Describes why a grant is uncertain, for `dependsOn`: the binding is templated, or its role's rules are unknown. */
 export function unknownGrantReason({ binding, subject, given }: MatchedSubject & { given: GrantedRole }): string {
   const who = formatSubject(subject, binding.namespace)
-  if (subject.isPossibleIdentity) return `whether this user is ${subject.kind === 'Group' ? 'in ' : ''}${who}`
+  if (subject.isPossibleIdentity)
+    return `whether this user is ${subject.kind === 'Group' ? `in ${who}` : displayText(subject.name)}`
   const unknowns = hasEncryptedValues(binding.object) ? 'the encrypted values' : 'what a template fills in'
   return given.complete
     ? `${unknowns} where ${binding.title} grants ${given.title} to ${who}`

@@ -64,6 +64,8 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
   if (kind === 'CustomResourceDefinition' || object.document.problems.length > 0) return []
   const [access] = getClusterPart(object).cloudAccess
   if (access && kind !== 'ConfigMap') return []
+  if (object.apiVersion?.startsWith('eksctl.io/'))
+    return listFields(object).flatMap(field => (EKSCTL_GRANT.test(field.name) ? { ...field, countsIf: ['added'] } : []))
   const fields = listFields(object).filter(
     ({ name }) => !access || access.isIncomplete || !/^data\.map(?:Roles|Users)\b/.test(name),
   )
@@ -151,3 +153,5 @@ export function listFields(object: KubernetesObject): Field[] {
 }
 
 const byKey = ([a]: [string, unknown], [b]: [string, unknown]): number => (a < b ? -1 : 1)
+
+const EKSCTL_GRANT = /^(?:accessConfig|iamIdentityMappings)\b/

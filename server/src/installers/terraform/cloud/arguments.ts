@@ -2,12 +2,11 @@
 
 import type { Origin } from '../../../helm/model/types.ts'
 import { elidePlaceholders, PLACEHOLDER } from '../../../yaml/placeholder.ts'
-import type { Unknown } from '../../plan.ts'
 import type { FileScope } from '../blocks.ts'
 import { listNestedBlocks, readAttribute, typeOfBlock } from '../blocks.ts'
 import type { Block } from '../hcl/syntax.ts'
 import type { HclMap, HclValue } from '../hcl/values.ts'
-import { deriveUnknown, fingerprintOf, isCollectionValue, isHclList, isHclMap, isUnknown } from '../hcl/values.ts'
+import { deriveUnknown, isCollectionValue, isHclList, isHclMap, isUnknown } from '../hcl/values.ts'
 import { toPattern } from '../releases.ts'
 
 const SKIPPED = /^(?:count|for_each|depends_on|providers?|lifecycle|timeouts|tags|labels|description|source|version)$/
@@ -53,12 +52,6 @@ export function nameMember(value: HclValue): string {
     pattern.replace(new RegExp(`(?<=[/:])${PLACEHOLDER}+$`), () => `…(${value.parts?.at(-1)?.title ?? title})`),
   )
 }
-
-export const toMember = (value: HclValue, origin: Origin): Unknown => ({
-  title: nameMember(value),
-  text: fingerprintOf(value),
-  origin,
-})
 
 /** Finds a word in the text of a block. */
 export function locateWord(word: string, { file, start, end }: Origin): Origin | undefined {

@@ -2,6 +2,7 @@
 
 import { EKS_API_VERSION } from '../../../base/cloud-grants.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { areNodeGroups } from '../../../cluster/cloud-identities.ts'
 import type { Origin } from '../../../helm/model/types.ts'
 import type { InstalledManifest, NamedCloudGrant } from '../../plan.ts'
 import type { HclMap, HclValue, UnknownValue } from '../hcl/values.ts'
@@ -9,9 +10,9 @@ import { findUnknown, fingerprintOf, isUnknown } from '../hcl/values.ts'
 import { toManifestContent } from '../manifests.ts'
 import { toPattern } from '../releases.ts'
 import type { ResourceInstance } from '../resources.ts'
-import { argumentOf, itemsOf, nameMember, toMember } from './arguments.ts'
+import { argumentOf, itemsOf, nameMember } from './arguments.ts'
 import type { EksGrant } from './eks-blocks.ts'
-import { ignoresAwsAuth, isEksBlock, isEksModule, listEksGrants, nameCluster } from './eks-blocks.ts'
+import { ignoresAwsAuth, isClusterDefinition, isEksBlock, listEksGrants, nameCluster } from './eks-blocks.ts'
 import { readNamedGrants } from './named-grants.ts'
 
 export interface CloudContents {
@@ -21,39 +22,52 @@ export interface CloudContents {
   cloudGrants: NamedCloudGrant[]
 }
 
-export function readCloudBlocks(resources: readonly ResourceInstance[], hasGke: boolean): CloudContents[] {
+/** What all Terraform files of a repository say. */
+export interface CloudFacts {
+  hasGke: boolean
+  /** Each EKS cluster has the mode API, so that no aws-auth counts, wherever it is. */
+  hasOnlyApiMode: boolean
+}
+
+export function readCloudBlocks(resources: readonly ResourceInstance[], facts: CloudFacts): CloudContents[] {
   const present = resources.filter(({ presence }) => presence !== false)
   const ofEks = present.filter(isEksBlock)
-  // The output of a module stands for the name that it was given.
-  const clusterNames = new Map(
-    ofEks.filter(isEksModule).map(module => [`module.${module.block.labels[0]}`, nameCluster(module)]),
-  )
-  const grants = ofEks
-    .flatMap(listEksGrants)
-    .map(grant => ({ ...grant, cluster: clusterNames.get(grant.cluster) ?? grant.cluster }))
+  const definitions = ofEks.filter(isClusterDefinition)
+  const grants = withClusterNames(ofEks.flatMap(listEksGrants), definitions)
   const clusters = [...new Set(grants.map(({ cluster }) => cluster).filter(Boolean))]
-  const named = present.filter(resource => !isEksBlock(resource)).flatMap(resource => readNamedGrants(resource, hasGke))
-  const apiOnly = ofEks.filter(ignoresAwsAuth)
+  const named = present.filter(resource => !isEksBlock(resource)).flatMap(each => readNamedGrants(each, facts.hasGke))
   return (clusters.length > 1 ? clusters : ['']).map(cluster => {
     const isOfCluster = (name: string) => cluster === '' || name === '' || name === cluster
-    const ofCluster = grants.filter(grant => isOfCluster(grant.cluster) && !isForNodes(grant))
-    const mode = apiOnly.find(resource => isOfCluster(nameCluster(resource)))
+    const [definition, ...others] = definitions.filter(resource => isOfCluster(nameCluster(resource)))
+    const isApiOnly = definition !== undefined && [definition, ...others].every(ignoresAwsAuth)
+    const ofCluster = grants.filter(
+      grant => isOfCluster(grant.cluster) && !isForNodes(grant) && !(isApiOnly && grant.source === 'aws-auth'),
+    )
     return {
       cluster,
       manifests: [
         ...toManifests(ofCluster.filter(grant => !findDoubt(grant))),
-        ...(mode ? [toManifest('Cluster', 'mode', API_MODE, mode)] : []),
+        ...(isApiOnly && facts.hasOnlyApiMode ? [toManifest('Cluster', 'mode', API_MODE, definition)] : []),
       ],
       cloudGrants: [...named, ...ofCluster.flatMap(toNamedGrant)],
     }
   })
 }
 
+/** The output of a module stands for the name that it was given. If a module defines one cluster, any unknown name means it. */
+function withClusterNames(grants: readonly EksGrant[], definitions: readonly ResourceInstance[]): EksGrant[] {
+  const names = new Map(definitions.map(each => [`module.${each.block.labels[0]}`, nameCluster(each)]))
+  const [only] = definitions.length === 1 ? definitions : []
+  return grants.map(grant => {
+    const isExpression = grant.cluster.includes('.')
+    return { ...grant, cluster: only && isExpression ? nameCluster(only) : (names.get(grant.cluster) ?? grant.cluster) }
+  })
+}
+
 const API_MODE = { spec: new Map([['accessConfig', new Map([['authenticationMode', 'API']])]]) }
 
 const isForNodes = ({ type, groups = null }: EksGrant): boolean =>
-  (typeof type === 'string' && type !== 'STANDARD') ||
-  (itemsOf(groups).includes('system:nodes') && !itemsOf(groups).includes('system:masters'))
+  (typeof type === 'string' && type !== 'STANDARD') || areNodeGroups(itemsOf(groups).map(toPattern))
 
 /** Finds the unknown value that decides what a principal gets, or whether it gets it. A block for each unknown principal stands for all. */
 function findDoubt({
@@ -79,13 +93,11 @@ const repetitionIsOpen = (presence: HclValue, principal: UnknownValue): boolean 
 const policyNameOf = (arn: HclValue): HclValue => /cluster-access-policy\/(\w+)$/.exec(toPattern(arn))?.[1] ?? arn
 
 function toNamedGrant(grant: EksGrant): NamedCloudGrant[] {
-  const { principal, origin, source, resource, groups = null, policies = [] } = grant
+  const { principal, cluster, origin, source, resource, groups = null, policies = [] } = grant
   const name = nameMember(principal)
   const doubt = findDoubt(grant)
-  if (!doubt)
-    return isUnknown(principal)
-      ? [{ id: name, role: name, origin, members: [toMember(principal, origin)], isEvaluated: true }]
-      : []
+  const member = { title: name, text: fingerprintOf([principal, cluster]), origin }
+  if (!doubt) return [{ id: name, role: name, origin, members: [member], isEvaluated: true }]
   const role = `${source === 'entry' ? 'an access entry' : 'aws-auth'} from ${doubt.title}`
   const text = fingerprintOf([resource.presence, principal, groups, policies.map(({ arn, scope }) => [arn, scope])])
   return [{ id: role, role, origin, members: [{ title: name, text, origin }] }]

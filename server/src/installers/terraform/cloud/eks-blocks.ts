@@ -29,7 +29,7 @@ export interface EksGrant {
   unknown?: UnknownValue | undefined
 }
 
-export const isEksModule = ({ block, scope }: ResourceInstance): boolean =>
+const isEksModule = ({ block, scope }: ResourceInstance): boolean =>
   block.type === 'module' && EKS_MODULE.test(toPattern(readAttribute(block, 'source', scope)))
 
 export const isEksBlock = (resource: ResourceInstance): boolean =>
@@ -37,11 +37,14 @@ export const isEksBlock = (resource: ResourceInstance): boolean =>
 
 const readOwn = ({ block, scope }: ResourceInstance, name: string): HclValue => readAttribute(block, name, scope)
 
-const isCluster = (resource: ResourceInstance): boolean =>
-  resource.block.labels[0] === 'aws_eks_cluster' || isEksModule(resource)
+const isSubmodule = (resource: ResourceInstance): boolean =>
+  toPattern(readOwn(resource, 'source')).includes('/modules/')
+
+export const isClusterDefinition = (resource: ResourceInstance): boolean =>
+  resource.block.labels[0] === 'aws_eks_cluster' || (isEksModule(resource) && !isSubmodule(resource))
 
 export function nameCluster(resource: ResourceInstance): string {
-  const name = readOwn(resource, 'cluster_name') ?? (isCluster(resource) ? readOwn(resource, 'name') : null)
+  const name = readOwn(resource, 'cluster_name') ?? (isClusterDefinition(resource) ? readOwn(resource, 'name') : null)
   return nameMember(name)
 }
 
@@ -55,7 +58,7 @@ const readAccessConfig = ({ block, scope }: ResourceInstance, name: string): Hcl
   )
 
 export const ignoresAwsAuth = (resource: ResourceInstance): boolean =>
-  isCluster(resource) &&
+  isClusterDefinition(resource) &&
   (readOwn(resource, 'authentication_mode') ?? readAccessConfig(resource, 'authentication_mode')) === 'API'
 
 export function listEksGrants(resource: ResourceInstance): EksGrant[] {
@@ -116,9 +119,8 @@ function listGrantsOfModule(common: Common): EksGrant[] {
     const values = names.map(name => readOwn(resource, name))
     return values.every(value => value === null) ? byDefault : values.some(value => isTrue(value) || isUnknown(value))
   }
-  const isSubmodule = toPattern(readOwn(resource, 'source')).includes('modules/aws-auth')
   const lists = [
-    ...(isManaged(['manage_aws_auth_configmap', 'create_aws_auth_configmap'], isSubmodule)
+    ...(isManaged(['manage_aws_auth_configmap', 'create_aws_auth_configmap'], isSubmodule(resource))
       ? ['aws_auth_roles', 'aws_auth_users']
       : []),
     ...(isManaged(['manage_aws_auth'], true) ? ['map_roles', 'map_users'] : []),

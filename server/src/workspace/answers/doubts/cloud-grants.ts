@@ -12,11 +12,14 @@ import type { Gap } from '../../../cluster/gap.ts'
 import { blankCommentLines } from '../../../installers/unevaluated-text.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { DEFAULT_USER } from '../../../request/model/user.ts'
-import { getClusterPart, hasCloudAccess, listCloudIdentities } from '../../snapshot/cluster.ts'
+import { resolvePath } from '../../files/paths.ts'
+import { getClusterPart, listCloudIdentities } from '../../snapshot/cluster.ts'
 import { describeGapAt } from '../../snapshot/gap-places.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { isAboutPeople, listCloudObjects } from '../../target-selection/cloud-access.ts'
+import { hasParticipant } from '../../target-selection/query.ts'
 import { toCloudGap } from '../../targets/cloud-gaps.ts'
+import { without } from '../../targets/group.ts'
 import type { Target } from '../../targets/target.ts'
 import { areAlternatives, isEnabled, isTestData } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
@@ -39,10 +42,17 @@ export function* findCloudGrants<T>({ snapshot, selection, query }: QueryContext
   const targets = [...new Set([...row.cluster.targets, ...others])].filter(
     target => isEnabled(target) && !isTestData(target),
   )
+  const evaluatedPaths = new Set<string | undefined>(
+    built
+      .filter(isEnabled)
+      .flatMap(listCloudObjects)
+      .map(({ uri }) => resolvePath(uri)),
+  )
   const gaps = [
     ...targets.flatMap(target => target.gaps).filter(({ cloudGrant }) => cloudGrant === 'named'),
     ...targets.flatMap(listCloudObjects).filter(isIncomplete).map(toIncompleteGap),
-    ...(isSelected ? [] : snapshot.memo(listMentions)),
+    ...(isAboutAnyone ? listOutsideMembers(row.cluster.targets, targets) : []),
+    ...(isSelected ? [] : snapshot.memo(listMentions)).filter(({ origin }) => !evaluatedPaths.has(origin?.file.path)),
     ...(isSelected || !mayBeCreator(people, targets) ? [] : snapshot.memo(listImplicitCreators)),
   ]
   const sources = distinctBy(gaps, gap => describeGapAt(gap, snapshot))
@@ -51,6 +61,23 @@ export function* findCloudGrants<T>({ snapshot, selection, query }: QueryContext
   return [...sources.slice(0, count).map(gap => [gap]), sources.slice(count)]
     .flatMap(part => describeUnreadSources([], part, [], snapshot))
     .map(condition => ({ ...condition, sources: undefined, keepsVerdict: true }))
+}
+
+/** If the files have several clusters, they do not say which manifests go into which. A group's name may still tie them. */
+function listOutsideMembers(inRow: readonly Target[], targets: readonly Target[]): Gap[] {
+  const identities = without(targets, inRow).flatMap(listCloudObjects).flatMap(listCloudIdentities)
+  const isBound = (name: string) => inRow.some(target => hasParticipant(target, { type: 'group', name }))
+  return identities.flatMap(({ object, path, principal, groups }): Gap[] =>
+    groups
+      .filter(({ name }) => isBound(name))
+      .map(({ name }) => ({
+        ...toCloudGap({ id: principal, role: `the group ${name}`, members: [{ title: principal, text: '' }] }),
+        why: 'outside-files',
+        about: 'whether that is the same cluster',
+        object,
+        at: path,
+      })),
+  )
 }
 
 /** An identity that the files name is taken for what they say of it. */
@@ -70,7 +97,11 @@ const listImplicitCreators = (snapshot: Snapshot): Gap[] =>
       const start = findImplicitCreator(file.text())
       if (start === undefined) return []
       const gap = toCloudGap({ id: file.path, role: '', origin: { file, start, end: start }, members: [] })
-      return { ...gap, title: 'the creator of the cluster', why: 'outside-files', about: 'who that was' } as const
+      return {
+        ...gap,
+        title: "the cluster's creator, who is an admin,",
+        why: 'outside-files',
+      } as const
     })
 
 const isIncomplete = (object: KubernetesObject): boolean =>
@@ -84,13 +115,14 @@ const toIncompleteGap = (object: KubernetesObject): Gap => ({
 
 /** Finds the grants in scripts, and in the files of other tools such as eksctl. */
 function listMentions(snapshot: Snapshot): Gap[] {
-  const isEvaluated = (path: string) => snapshot.project().fileAt(path)?.objects().some(hasCloudAccess)
   return listTexts(snapshot)
     .filter(file => !isTerraformFile(file.path) && (CLOUD_GRANT.test(file.text()) || file.text().includes('aws-auth')))
     .flatMap(file => {
-      const text = blankCommentLines(file.text())
+      const text = blankCommentLines(file.text()).replace(/^[ \t]*(?:echo|printf) [^|>\n]*$/gm, line =>
+        ' '.repeat(line.length),
+      )
       const match = CLOUD_GRANT.exec(text) ?? (text.includes('aws-auth') ? /\bsystem:masters\b/.exec(text) : null)
-      if (!match || isEvaluated(file.path)) return []
+      if (!match) return []
       return toCloudGap({
         id: file.path,
         role: match[0],

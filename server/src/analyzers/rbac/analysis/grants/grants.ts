@@ -8,6 +8,7 @@ import { groupsOfUser, impliedGroups } from '../../../../kubernetes/identities.t
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { canDifferFromText } from '../../../../objects/object.ts'
 import type { Path } from '../../../../yaml/path.ts'
+import { matchesScopePattern } from '../../evaluate/cloud-bindings.ts'
 import { listSubjectsOfIdentity } from '../../evaluate/cloud-subjects.ts'
 import { distinctRoleRules } from '../../evaluate/distinct-rules.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../../evaluate/rbac-index.ts'
@@ -104,8 +105,9 @@ export const appliesInNamespace = (bound: { namespace: string }, namespace: stri
 /** Returns a cached lookup of the grants that apply in a namespace, in their original order. */
 export function indexGrantsByNamespace(grants: readonly Grant[]): (namespace: string) => readonly Grant[] {
   const byNamespace = groupBy([...grants.entries()], ([, { namespace }]) => namespace)
+  const patterns = [...byNamespace.keys()].filter(scope => scope.includes('*'))
   return memoize(namespace =>
-    [...new Set(['', namespace])]
+    [...new Set(['', namespace, ...patterns.filter(pattern => matchesScopePattern(pattern, namespace))])]
       .flatMap(scope => byNamespace.get(scope) ?? [])
       .sort(([a], [b]) => a - b)
       .map(([, grant]) => grant),

@@ -2,6 +2,7 @@ import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import { hasEncryptedValues } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
 import { atEntry, atKey } from '../../../../yaml/path.ts'
+import { displayText } from '../../../../yaml/placeholder.ts'
 import { type StepDraft, truthToStepResult } from '../../../contract/explanation.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, quoteIfNeeded } from '../../../shared/quoting.ts'
@@ -63,7 +64,7 @@ export function formatBindingResult(evaluation: BindingResult, request: RequestA
     if (hasConditions(scope)) return `${start}, if ${namespace} is ${quoteIfNeeded(request.namespace)}`
     if (evaluation.answer === true || !subject) return start
     if (subject.isPossibleIdentity)
-      return `${start}, if this user is ${subject.kind === 'Group' ? 'in ' : ''}${formatSubject(subject, '')}`
+      return `${start}, if this user is ${subject.kind === 'Group' ? `in ${formatSubject(subject, '')}` : displayText(subject.name)}`
     return `${start}, if ${isEncrypted ? 'its encrypted values name' : 'the template fills in'} this user`
   }
   if (isRoleUncertain(evaluation)) return `grants ${grantedRole.title}, ${formatUnknownRole(grantedRole)}`

@@ -1,5 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { formatQuantity } from '../../../../base/wording.ts'
+import { capitalize, formatQuantity } from '../../../../base/wording.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { hasEncryptedValues } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
@@ -44,6 +44,11 @@ export function formatRbacDecision(
         ]
       : []
   if (decision.allowed) return { text: formatGrant(firstResult), notes: otherBindingNotes }
+  if (firstResult.subject?.isPossibleIdentity)
+    return {
+      text: 'The files do not say which IAM role or user this is',
+      notes: [`${capitalize(binding.title)} ${formatBindingResult(firstResult, request)}`, ...otherBindingNotes],
+    }
   // The answer is uncertain: because of a template or encryption, or else because the role is unknown or aggregates too much
   // (`isCut`).
   const cause =
