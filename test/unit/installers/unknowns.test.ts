@@ -94,17 +94,17 @@ describe('helmfile', () => {
     expect(listUnknowns(readTexts({ [ROOT]: text, ...others })).map(summarize)[0]).toMatch(expected),
   )
 
-  test('each file of a failure is compared by itself, and a chart gets one release', () => {
+  test('a failure is listed once with all files that it read, and a chart gets one release', () => {
     const text = `bases: [base.gotmpl]\n---\n${WEB}`
     const [plan] = readTexts({
       'helmfile.d/a.yaml': text.replace('./', '../'),
       'helmfile.d/b.yaml': text.replace('./', '../'),
       'helmfile.d/base.gotmpl': '{{ end }}',
     })
-    expect(plan?.unread.map(({ title, why }) => `${title} ${why}`)).toEqual([
-      'helmfile.d/base.gotmpl invalid',
-      'helmfile.d/a.yaml not-evaluated',
-      'helmfile.d/b.yaml not-evaluated',
+    expect(plan?.unread.map(({ title, why }) => `${title} ${why}`)).toEqual(['helmfile.d/base.gotmpl invalid'])
+    expect(plan?.unread.flatMap(({ otherFiles = [] }) => otherFiles.map(({ path }) => path))).toEqual([
+      'helmfile.d/a.yaml',
+      'helmfile.d/b.yaml',
     ])
     expect(plan?.releases).toHaveLength(1)
   })
