@@ -128,7 +128,8 @@ function readMappings({ root, path }: KubernetesObject, key: string): { items: S
   const node = deref(nodeAt(root, ['data', key]))
   const document = node?.type === 'scalar' ? parseDocument(node.text) : undefined
   const list = document ? document.root : node
-  const items = list?.type === 'sequence' ? list.items : []
+  // What the parser recovers from an invalid text is only a guess.
+  const items = list?.type === 'sequence' && !document?.problems.length ? list.items : []
   const readers = items.map(({ value }, index) => createReader(value, [...path, 'data', key, index]))
   const isUnknown = list?.type !== 'sequence' && node?.type === 'scalar' && hasPlaceholder(node.text)
   const hasUnknownItem = readers.some(item => item.keys().length === 0 || item.texts('groups').some(hasPlaceholder))

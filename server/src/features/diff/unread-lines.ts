@@ -33,7 +33,11 @@ export function listUnreadLines(
     [...listEntries(known), ...known.notCompared]
       .flatMap(entry => [entry.location, ...(('relatedLocations' in entry && entry.relatedLocations) || [])])
       .flatMap(location => (location ? resolvePath(location.uri) : []))
-      .concat(known.notCompared.flatMap(({ changedLine }) => (changedLine ? resolvePath(changedLine.uri) : []))),
+      .concat(
+        known.notCompared.flatMap(({ changedLine }) =>
+          changedLine && isTerraformFile(changedLine.uri) ? resolvePath(changedLine.uri) : [],
+        ),
+      ),
   )
   const installerFiles = VERSIONS.flatMap(version => findChangedFiles(snapshots, version)).filter(
     file => isInstallerFileName(toTypedPath(file)) && !snapshots.after.project().charts.isOfChart(file.path),

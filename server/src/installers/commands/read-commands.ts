@@ -102,7 +102,7 @@ function addCalls(plans: InstallPlan[], script: ChartFile, programs: readonly Pr
     )
     .map(({ parts, file }) => ({
       parts,
-      title: `a call of ${fileNameOfPath(script.path)}`,
+      title: `a call of ${isMakefile(script) ? 'make' : fileNameOfPath(script.path)}`,
       origin: locateText(
         parts.find(part => mentionsScript(part.text(), script)) ?? file,
         fileNameOfPath(script.path),

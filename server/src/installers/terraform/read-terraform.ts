@@ -109,7 +109,13 @@ function withCloudAccess(
   cloudFacts: CloudFacts,
 ): Contents[] {
   const declarations = resources
-    .filter(({ block }) => block.labels[0]?.startsWith('aws_eks_access_'))
+    .filter(
+      ({
+        block: {
+          labels: [type = ''],
+        },
+      }) => type.startsWith('aws_eks_access_'),
+    )
     .flatMap(listDeclarationsOf)
   const clusters = readCloudBlocks(resources, cloudFacts)
   const [only] = contents.length === 1 ? contents : []

@@ -34,7 +34,7 @@ export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
 
 /** Naming only the first source would suggest that it is the cause. */
 const moreGapsOf = (line: DraftLine | undefined): string =>
-  (line?.dependsOn?.length ?? 0) > 1 ? 'several sources that were not read, such as ' : ''
+  (line?.dependsOn?.length ?? 0) > 1 ? 'several unknowns, such as ' : ''
 
 /** The first gap of a line; undefined if the line above says the same. */
 function gapToState(lines: readonly DraftLine[], index: number): string | undefined {

@@ -1,6 +1,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { readTokenSecret } from '../../cluster/account-use.ts'
+import { readCloudAccess } from '../../cluster/cloud-identities.ts'
 import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
@@ -35,8 +36,9 @@ export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   return { ...build, resources, generated: build.resources.filter(isData) }
 }
 
-/** Generated ConfigMaps and Secrets are returned separately, apart from a Secret that gets the token of an account. */
-const isData = ({ hash, object }: Resource): boolean => hash !== undefined && !object.memo(readTokenSecret)
+/** Generated ConfigMaps and Secrets are returned separately, apart from a Secret that gets the token of an account, and aws-auth. */
+const isData = ({ hash, object }: Resource): boolean =>
+  hash !== undefined && !object.memo(readTokenSecret) && !(hash === '' && object.memo(readCloudAccess))
 
 /** Gives a generated object the name by which other objects reference it. The hash is a placeholder. */
 export const withHash = memoizeByObject((resource: Resource): Resource => {

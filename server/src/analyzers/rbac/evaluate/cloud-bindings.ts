@@ -36,15 +36,17 @@ interface CloudBinding extends Required<Pick<IndexedBinding, 'cloudGrant' | 'nam
 }
 
 function createBinding(
-  { object, principal, isFromAwsAuth }: CloudIdentity,
+  { object, principal }: CloudIdentity,
   { cloudGrant, role, namespace, path }: CloudBinding,
 ): IndexedBinding {
   const common = { path, apiGroup: '', incomplete: false }
-  const source = isFromAwsAuth ? 'aws-auth' : 'an EKS access entry'
   return {
     object,
     cloudGrant,
-    title: cloudGrant === 'masters' ? `group system:masters in ${source}` : source,
+    title:
+      cloudGrant === 'masters'
+        ? 'Group system:masters in aws-auth'
+        : `AccessEntry ${principal.replace(/^arn:.*\//, '')}`,
     namespace,
     model: {
       kind: namespace === '' ? 'ClusterRoleBinding' : 'RoleBinding',

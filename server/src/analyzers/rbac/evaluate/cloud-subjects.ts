@@ -40,7 +40,7 @@ export function listCloudSubjects(
       ? identities
       : index.cloudIdentities.filter(identity => mayBeNameOfIdentity(user ?? '', identity))
   const byPrincipal = Array.from(groupBy(candidates, ({ principal }) => principal).values(), same =>
-    same.flatMap(identity => listSubjectsOfIdentity(identity, index)),
+    same.flatMap(identity => listSubjectsOfIdentity(identity, index)).map(withMembership),
   )
   const identify = ({ binding }: MatchedSubject) => `${binding.namespace} ${index.roleOf(binding).title}`
   const isCertain = (match: MatchedSubject) =>
@@ -56,6 +56,11 @@ export function listCloudSubjects(
     possible: [...matches.filter(match => !isCertain(match)), ...ofSessions.possible].map(asPossible),
   }
 }
+
+const withMembership = ({ binding, subject, identity: { object }, path }: CloudSubject): MatchedSubject => ({
+  binding,
+  subject: binding.cloudGrant ? subject : { ...subject, membership: { object, path } },
+})
 
 /** Finds the bindings of a user name such as "ci:{{SessionName}}". Whoever has the role chooses that name. */
 function listSessionSubjects(user: string, identities: readonly CloudIdentity[], index: RbacIndex) {

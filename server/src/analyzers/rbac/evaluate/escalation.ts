@@ -61,7 +61,7 @@ export function checkEscalation(
   const roleRef = body.roleRef ?? index.bindings.find(createWrittenObjectTest(request, body))?.model.roleRef
   const userHolds = createPermissionTest(request, body, index)
   const bypass = escalationBypassPermission(request, roleRef)
-  const holdsBypass = request.groups.includes(MASTERS) || userHolds(bypass)
+  const holdsBypass = request.groups.includes(MASTERS) || isAllowedByCloud(bypass, index) || userHolds(bypass)
   if (holdsBypass === true) return 'passes'
   const bypassDoubts = reasonsOf(holdsBypass)
 
@@ -88,6 +88,12 @@ export function checkEscalation(
     bypass,
   }
 }
+
+/** Unlike the permissions of the role, "escalate" and "bind" are asked of all authorizers. */
+const isAllowedByCloud = (bypass: RequestAttributes, index: RbacIndex): boolean =>
+  evaluateBindings(bypass, index).some(
+    ({ binding, scope, answer }) => binding.cloudGrant && scope === true && answer === true,
+  )
 
 type PermissionTest = (permission: RequestAttributes) => Held
 

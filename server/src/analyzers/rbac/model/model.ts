@@ -100,6 +100,8 @@ export interface Subject {
   incomplete: boolean
   /** It only matches the user if they are a certain IAM role or user. */
   isPossibleIdentity?: boolean
+  /** Where a cloud gives the user this group or name. */
+  membership?: { object: KubernetesObject; path: Path }
 }
 
 export interface RoleRef {

@@ -67,7 +67,10 @@ function listNamedPaths({ cause }: Gap): readonly string[] {
 /** In a sentence of its own, "it" could also mean the changed file. An error can be far from the changed line. */
 function nameUnreadPart(gap: Gap, snapshot: Snapshot): string | undefined {
   const { why, about, message } = doubtOfGap(gap)
-  const hasError = why === 'invalid' || why === 'cannot-render' || (gap.isUnreadPart && message !== undefined)
+  const hasError =
+    why === 'invalid' ||
+    (why === 'cannot-render' && failedTemplateOf(gap) !== undefined) ||
+    (gap.isUnreadPart && message !== undefined)
   if (hasError && gap.origin) return formatGapPlace(gap, snapshot)
   if (gap.isUnreadPart) return gap.subject
   if (about !== undefined) return about

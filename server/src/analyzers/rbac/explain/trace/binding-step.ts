@@ -7,6 +7,7 @@ import { type StepDraft, truthToStepResult } from '../../../contract/explanation
 import { hasConditions } from '../../../contract/truth.ts'
 import { formatNamespaceName, quoteIfNeeded } from '../../../shared/quoting.ts'
 import { type BindingResult, formatUnknownRole, hasAllRules } from '../../evaluate/results.ts'
+import type { Subject } from '../../model/model.ts'
 import { formatRoleRule, formatSubject } from '../../model/words.ts'
 import { buildRoleRuleSteps } from './rule-step.ts'
 
@@ -40,8 +41,25 @@ export function buildBindingStep(evaluation: BindingResult, request: RequestAttr
     object,
     ...(answer === false && evaluation.nearest() && { near: true as const }),
     ...(isClosest && { decides: true }),
-    steps: [...subjectStep, roleStep(evaluation, request, isClosest)],
+    steps: [...subjectStep, ...listMembershipSteps(subject), roleStep(evaluation, request, isClosest)],
   }
+}
+
+function listMembershipSteps(subject: Subject | undefined): StepDraft[] {
+  if (!subject?.membership) return []
+  const { object, path } = subject.membership
+  const label = object.kind === 'ConfigMap' ? 'aws-auth' : 'access entry'
+  const reason = `gives the user the ${subject.kind === 'Group' ? 'group' : 'name'} ${displayText(subject.name)}`
+  return [
+    {
+      role: 'policy',
+      label,
+      result: subject.isPossibleIdentity ? 'depends' : 'match',
+      reason,
+      object,
+      at: atEntry(path),
+    },
+  ]
 }
 
 /** The note on a binding that denies. It points to the rule of the near miss, if the files have that rule. */
