@@ -41,6 +41,8 @@ export interface CloudAccess {
   ignoresAwsAuth?: boolean
   /** True if a part of aws-auth is invalid, or is filled in by a template. */
   isIncomplete?: boolean
+  /** The parser's message for an invalid list. */
+  problem?: string | undefined
 }
 
 export function readCloudAccess(object: KubernetesObject): CloudAccess | undefined {
@@ -99,7 +101,11 @@ function readAwsAuth(object: KubernetesObject): CloudAccess {
     })
     .filter(({ principal }) => principal !== '' && !ROLE_WITH_PATH.test(principal))
     .filter(({ groups }) => !areNodeGroups(groups.map(({ name }) => name)))
-  return { identities, isIncomplete: lists.some(({ isIncomplete }) => isIncomplete) }
+  return {
+    identities,
+    isIncomplete: lists.some(({ isIncomplete }) => isIncomplete),
+    problem: lists.find(({ problem }) => problem)?.problem,
+  }
 }
 
 const ARN_LINE = /^[ -]*(?:role|user)arn: *["']?([^\n"']*)/gim
@@ -124,7 +130,7 @@ function readMapping(object: KubernetesObject, item: StructReader, writtenArn: s
 }
 
 /** A ConfigMap has the list as a text. The paths of its items go on inside that text. */
-function readMappings({ root, path }: KubernetesObject, key: string): { items: StructReader[]; isIncomplete: boolean } {
+function readMappings({ root, path }: KubernetesObject, key: string) {
   const node = deref(nodeAt(root, ['data', key]))
   const document = node?.type === 'scalar' ? parseDocument(node.text) : undefined
   const list = document ? document.root : node
@@ -133,7 +139,8 @@ function readMappings({ root, path }: KubernetesObject, key: string): { items: S
   const readers = items.map(({ value }, index) => createReader(value, [...path, 'data', key, index]))
   const isUnknown = list?.type !== 'sequence' && node?.type === 'scalar' && hasPlaceholder(node.text)
   const hasUnknownItem = readers.some(item => item.keys().length === 0 || item.texts('groups').some(hasPlaceholder))
-  return { items: readers, isIncomplete: isUnknown || hasUnknownItem || Boolean(document?.problems.length) }
+  const problem = document?.problems[0]?.message
+  return { items: readers, isIncomplete: isUnknown || hasUnknownItem || problem !== undefined, problem }
 }
 
 /** Returns the identities that count in one cluster. An entry wins over aws-auth. */

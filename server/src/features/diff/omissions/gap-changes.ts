@@ -2,7 +2,7 @@
 
 import type { UncomparedChange } from '../../../api/diff.ts'
 import { joinChanges } from '../../../api/uncompared-change.ts'
-import { isKustomization } from '../../../base/file-names.ts'
+import { isChartFile, isKustomization } from '../../../base/file-names.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { Gap } from '../../../cluster/gap.ts'
 import {
@@ -69,7 +69,7 @@ function nameUnreadPart(gap: Gap, snapshot: Snapshot): string | undefined {
   const { why, about, message } = doubtOfGap(gap)
   const hasError =
     why === 'invalid' ||
-    (why === 'cannot-render' && failedTemplateOf(gap) !== undefined) ||
+    (why === 'cannot-render' && !isChartFile(gap.origin?.file.path ?? '')) ||
     (gap.isUnreadPart && message !== undefined)
   if (hasError && gap.origin) return formatGapPlace(gap, snapshot)
   if (gap.isUnreadPart) return gap.subject

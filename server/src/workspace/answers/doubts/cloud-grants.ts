@@ -107,11 +107,11 @@ const listImplicitCreators = (snapshot: Snapshot): Gap[] =>
 const isIncomplete = (object: KubernetesObject): boolean =>
   getClusterPart(object).cloudAccess.some(access => access.isIncomplete)
 
-const toIncompleteGap = (object: KubernetesObject): Gap => ({
-  ...toCloudGap({ id: object.uri, role: 'aws-auth', members: [] }),
-  object,
-  at: ['data'],
-})
+function toIncompleteGap(object: KubernetesObject): Gap {
+  const message = getClusterPart(object).cloudAccess[0]?.problem
+  const gap = toCloudGap({ id: object.uri, role: 'aws-auth', members: [] })
+  return { ...gap, ...(message && { why: 'invalid-yaml', message }), object, at: ['data'] }
+}
 
 /** Finds the grants in scripts, and in the files of other tools such as eksctl. */
 function listMentions(snapshot: Snapshot): Gap[] {
