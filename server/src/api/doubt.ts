@@ -77,7 +77,7 @@ const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
   'outside-files': {
     label: labelUnknown,
     sentence: about => `These files do not show ${about}`,
-    advice: 'Check that in the cluster.',
+    advice: 'Check that by hand.',
   },
   'not-evaluated': {
     label: about => (about === undefined ? 'not evaluated' : `not evaluated: ${about}`),

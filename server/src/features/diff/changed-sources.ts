@@ -22,10 +22,10 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { findChangedFiles } from './inputs/changed-files.ts'
 import { causeOfObject, toNotCompared } from './omissions/omission.ts'
 
-const UNKNOWN_SERVER: Doubt = {
-  why: 'outside-files',
-  about: 'whether that address serves the files that were compared',
-}
+const UNKNOWN_SERVER: Doubt = { why: 'outside-files', about: 'what the new source contains' }
+
+/** The objects of a Git source were taken from these files, if they have its path. */
+const UNKNOWN_REPOSITORY: Doubt = { why: 'outside-files', about: 'whether that is this repository and branch' }
 
 /**
  * Finds a cluster's Flux and Argo CD objects that pull from a new address or revision. Skips addresses that a gap
@@ -56,7 +56,7 @@ export function findChangedAddresses(
       .map(source => ({
         cause: causeOfObject(object, changes),
         subject: `${formatKindAndName(object)}, with the source ${formatAddress(source)}`,
-        ...UNKNOWN_SERVER,
+        ...(hasOwnFiles(object) ? UNKNOWN_REPOSITORY : UNKNOWN_SERVER),
       }))
   })
 }
@@ -70,6 +70,8 @@ function isUnseen({ address, revision, remote }: SourceAddress, known: readonly 
   if (withAddress.some(source => source.revision === revision)) return false
   return withAddress.length === 0 || snapshot.project().downloads.folderOf(remote) === undefined
 }
+
+const hasOwnFiles = ({ kind = '' }: KubernetesObject): boolean => /^(?:Application(?:Set)?|GitRepository)$/.test(kind)
 
 const withoutGitSuffix = (address: string): string => address.replace(/(\.git)?\/?$/, '')
 

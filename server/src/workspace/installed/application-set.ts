@@ -273,7 +273,7 @@ function findGitPaths(
   const excludeGlobs = items.filter(item => item.bool('exclude')).map(toGlob)
   const root =
     repository.rootOf(object, git.text('repoURL'), includeGlobs[0] ?? '') ??
-    failRendering('its repository is not in these files')
+    failRendering('its generator reads a repository that is not in these files')
 
   const candidates = [...new Set(includeGlobs.map(glob => joinPath(root, literalPathPart(glob))))]
   // The loop also visits the children that it appends, so it lists all descendants.

@@ -74,7 +74,7 @@ function nameUnreadPart(gap: Gap, snapshot: Snapshot): string | undefined {
   if (hasError && gap.origin) return formatGapPlace(gap, snapshot)
   if (gap.isUnreadPart) return gap.subject
   if (about !== undefined) return about
-  if (gap.isChart) return 'the chart'
+  if (gap.isChart) return why === 'missing' && gap.cause.type === 'remote' ? 'the address of the chart' : 'the chart'
   if (gap.cause.type === 'remote') return 'the source'
   return why === 'not-evaluated' && gap.subject !== undefined && gap.title !== gap.subject ? gap.title : undefined
 }
