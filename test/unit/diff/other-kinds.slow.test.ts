@@ -153,7 +153,7 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
     BY_ACCOUNT + workload('shop/job'),
     BY_ACCOUNT + workload('shop/job', 'serviceAccountName: job'),
     'serviceAccountName: job # shop/db + from shop/job on every port',
-    'serviceAccountName: job # ? changes Deployment shop/job, as ServiceAccount job | These files do not show whether that account has bindings elsewhere. Check that in the cluster.',
+    'serviceAccountName: job # ? changes Deployment shop/job, which runs as ServiceAccount job | These files do not show whether that account has bindings elsewhere. Check that by hand.',
   ],
   'the first policy of Cilium': [
     TO_ANY_ADDRESS,

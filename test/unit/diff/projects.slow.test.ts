@@ -68,7 +68,7 @@ it.each<[string, Files, Files, string[]]>([
     'another version of a remote chart',
     { 'a.yaml': release('1.0.0') },
     { 'a.yaml': release('2.0.0') },
-    ['a.yaml:6 ? changes chart cache: version 1.0.0 → 2.0.0 | The chart is not in these files.'],
+    ['a.yaml:6 ? changes chart cache: version 1.0.0 → 2.0.0 | The address of the chart is not in these files.'],
   ],
   [
     'a policy of Calico',
