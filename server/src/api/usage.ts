@@ -8,11 +8,17 @@ export interface UsageOptions extends ExplainOptions {
   who?: Who | undefined
   /** Also computes the edit that removes the unused permissions. */
   prune?: boolean | undefined
+  /** The policy that wrote the log: "eks", "aks", or the URI of a file in the workspace. Default: those in the files. */
+  auditPolicy?: string | undefined
+  /** In hours. Nothing is unused if the logs span less. Default: 24. */
+  minimumPeriod?: number | undefined
 }
 
 /** Which permissions of the roles in the files an audit log shows in use. */
 export interface Usage extends AnswerProvenance {
   log: LogPeriod
+  /** The audit policies that counted: "audit-policy.yaml", or "the audit policy that AKS published in August 2026". */
+  auditPolicies?: string[]
   /** In the order of the roles and their rules. */
   permissions: PermissionUsage[]
   /** If set, no permission is unused. With 'several-installations', the list is empty. */
@@ -27,6 +33,8 @@ export interface LogPeriod {
   /** The times of the first and the last event, in ISO 8601. Absent if no event has one. */
   from?: string
   to?: string
+  /** The time that the files cover together, without the gaps between them. */
+  seconds?: number
   /** The number of lines and JSON values that are not audit events. */
   unread: number
 }

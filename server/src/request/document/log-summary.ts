@@ -26,6 +26,14 @@ export interface LogSummary {
   damagedUsers: Set<string>
   /** The log has more different requests than the limit, so `counts` lacks some. */
   isCut: boolean
+  /** The period of each file that has events with a time. */
+  spans: { first: number; last: number }[]
+  /** A log service says that its query has further results. */
+  isPartialExport: boolean
+  /** The names that a log service gives to the clusters of the events. */
+  clusters: Set<string>
+  /** It has entries of Cloud Logging, which lack the groups, and whose audit policy is not published. */
+  isFromGke: boolean
 }
 
 export const REASON_ANNOTATION = 'authorization.k8s.io/reason'
@@ -37,6 +45,10 @@ export const createLogSummary = (): LogSummary => ({
   unread: 0,
   damagedUsers: new Set(),
   isCut: false,
+  spans: [],
+  isPartialExport: false,
+  clusters: new Set(),
+  isFromGke: false,
 })
 
 function addCount(summary: LogSummary, key: string, count: number): void {
@@ -87,6 +99,9 @@ export function mergeLogSummary(summary: LogSummary, part: LogSummary): void {
   summary.last = Math.max(summary.last, part.last)
   summary.unread += part.unread
   summary.isCut ||= part.isCut
+  summary.isPartialExport ||= part.isPartialExport
+  summary.isFromGke ||= part.isFromGke
+  for (const cluster of part.clusters) summary.clusters.add(cluster)
 }
 
 /** Each item is a parsed event, or a text with whole events. */
@@ -101,5 +116,6 @@ export function summarizeEvents(items: Iterable<unknown>, names: ReadonlySet<str
       for (const text of listLogRecords(item).map(({ start, end }) => item.slice(start, end)))
         add(parseJsonObject(text), text)
   }
-  return summary
+  const { first, last } = summary
+  return { ...summary, spans: first <= last ? [{ first, last }] : [] }
 }
