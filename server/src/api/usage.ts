@@ -22,7 +22,17 @@ export interface Usage extends AnswerProvenance {
   /** In the order of the roles and their rules. */
   permissions: PermissionUsage[]
   /** If set, no permission is unused. With 'several-installations', the list is empty. */
-  problem?: { id: 'no-events' | 'no-policy' | 'wrong-policy' | 'several-installations'; message: string }
+  problem?: {
+    id:
+      | 'no-events'
+      | 'no-policy'
+      | 'wrong-policy'
+      | 'short-log'
+      | 'partial-log'
+      | 'several-clusters'
+      | 'several-installations'
+    message: string
+  }
   /** Only with the option `prune`. */
   pruning?: Pruning
 }

@@ -4,7 +4,7 @@ import { resolveServerSettings } from '../../analyzers/contract/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import { indexUnguardedRbac } from '../../analyzers/rbac/evaluate/deployed-index.ts'
 import { type JudgedRole, judgeRoles } from '../../analyzers/rbac/permissions/usage/judge.ts'
-import type { IsUnplaced, LogEvidence } from '../../analyzers/rbac/permissions/usage/role-users.ts'
+import type { IsUnplaced, LogEvidence } from '../../analyzers/rbac/permissions/usage/log-evidence.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { UsageOptions } from '../../api/usage.ts'
 import type { Task } from '../../base/task.ts'
@@ -14,20 +14,22 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { keepRowsWithFile, type Row } from '../../workspace/answers/rows.ts'
-import { policyObjects } from '../../workspace/snapshot/cluster.ts'
+import { getClusterPart, policyObjects } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import { isAssumedNamespace } from '../../workspace/target-selection/contents.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
+import { without } from '../../workspace/targets/group.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import { appliedObjects, type Target } from '../../workspace/targets/target.ts'
+import { isTestData, type Target } from '../../workspace/targets/target.ts'
 import { getRequestFiles } from '../query/request-files.ts'
 
 export type UsageRow = Row<JudgedRole[]>
 
 /** Returns the rows of the installations that the options leave, without those that are only a part of another. */
 export function* judgeInstallations(evidence: LogEvidence, snapshot: Snapshot, options: UsageOptions) {
-  const answer = yield* askSnapshot(snapshot, createUsageQuery(evidence, snapshot, options), options)
+  const { built } = yield* snapshot.targets()
+  const answer = yield* askSnapshot(snapshot, createUsageQuery(evidence, snapshot, built, options), options)
   const isPartOf = (row: UsageRow, larger: UsageRow) =>
     row.cluster.targets.length < larger.cluster.targets.length &&
     row.cluster.targets.every(target => larger.cluster.targets.includes(target))
@@ -39,6 +41,7 @@ export function* judgeInstallations(evidence: LogEvidence, snapshot: Snapshot, o
 function createUsageQuery(
   evidence: LogEvidence,
   snapshot: Snapshot,
+  built: readonly Target[],
   options: UsageOptions,
 ): SnapshotQuery<JudgedRole[]> {
   const request = toUserRequest(snapshot, options)
@@ -56,7 +59,8 @@ function createUsageQuery(
       const account = request && withAccountOf(targets, request)
       return judgeRoles(indexUnguardedRbac(cluster.memo(policyObjects), server), {
         evidence,
-        isUnplaced: createUnplacedTest(targets),
+        isUnplaced: createUnplacedTest(targets, built),
+        workloads: [...new Set([...targets, ...built.filter(target => !isTestData(target))])].flatMap(listWorkloads),
         definitions: [...definitions, ...cluster.manifests.definitions],
         who: account && { user: String(account.user), groups: account.groups ?? [] },
       })
@@ -67,6 +71,14 @@ function createUsageQuery(
   }
 }
 
+const listWorkloads = ({ resources }: Target) => resources.flatMap(({ object }) => getClusterPart(object).workloads)
+
+/** Returns the one namespace in which the log has the accounts that no file places. */
+export function findLoggedNamespace(rows: readonly UsageRow[]): string | undefined {
+  const [namespace, ...others] = new Set(rows.flatMap(({ value }) => value.flatMap(judged => judged.loggedNamespaces)))
+  return others.length === 0 ? namespace : undefined
+}
+
 function toUserRequest(snapshot: Snapshot, options: UsageOptions): ApiRequest | undefined {
   const { who, namespace = '' } = options
   if (!who) return undefined
@@ -74,13 +86,20 @@ function toUserRequest(snapshot: Snapshot, options: UsageOptions): ApiRequest | 
   return { verb: '', user, groups: groupsOfUser(user, who.groups), namespace, ...details }
 }
 
-function createUnplacedTest(targets: readonly Target[]): IsUnplaced {
+/** The same file can be unplaced in another target, so only the workloads of `others` count. */
+function createUnplacedTest(targets: readonly Target[], others: readonly Target[]): IsUnplaced {
   const identify = ({ uri, index, path }: KubernetesObject) => `${uri} ${index} ${path}`
   const unplaced = targets.flatMap(target =>
-    appliedObjects(target).filter(
-      object => dependsOnTargetNamespace(object) || isAssumedNamespace(readObjectName(object).namespace, target),
-    ),
+    target.resources
+      .map(({ object }) => object)
+      .filter(
+        object => dependsOnTargetNamespace(object) || isAssumedNamespace(readObjectName(object).namespace, target),
+      ),
   )
-  const keys = new Set(unplaced.map(identify))
+  const ofOthers = without(others, targets)
+    .flatMap(listWorkloads)
+    .map(({ object }) => object)
+    .filter(dependsOnTargetNamespace)
+  const keys = new Set([...unplaced, ...ofOthers].map(identify))
   return object => isNamespaced(object) && keys.has(identify(object))
 }

@@ -12,9 +12,11 @@ import { withoutPeriod } from '../../base/wording.ts'
 import { createDependentsFinder, type FindDependents } from '../../workspace/dependents/dependents.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
+import { listReleases } from '../../workspace/targets/resource.ts'
 import { explainRefusedTexts } from '../allow/refusals.ts'
 import { diffEdit } from '../diff/diff.ts'
 import { applyFileEdits } from '../fix/source-edits/file-edit.ts'
+import { findBrokenExpectation } from '../query/comments/broken-expectations.ts'
 import type { UsageRow } from './judge-installation.ts'
 import { proposeRoleEdit, type RoleEdit } from './role-edit.ts'
 
@@ -82,6 +84,17 @@ function* findFault(roleEdits: readonly RoleEdit[], context: PruneContext): Task
   if (harmed) return `The same lines also give ${harmed.role.title} a permission that is not known to be unused`
   if (roleEdits.some(({ judged }) => editedRoles.get(judged.role.title)?.permissions.some(isUnused)))
     return 'An edit of its lines does not remove the permissions'
+  const broken = yield* findBrokenExpectation({ before, after }, [...texts.keys()], 'denied', options)
+  if (broken !== undefined) return `The edit would break the expectation ${broken}`
+  return yield* findSideEffect(roleEdits, after, editedRow, context)
+}
+
+function* findSideEffect(
+  roleEdits: readonly RoleEdit[],
+  after: Snapshot,
+  editedRow: UsageRow,
+  { snapshot: before, row, options }: PruneContext,
+): Task<string | undefined> {
   const { targets, parts } = row.cluster
   const pair = {
     before: targets,
@@ -89,7 +102,9 @@ function* findFault(roleEdits: readonly RoleEdit[], context: PruneContext): Task
     parts,
     namespace: options.namespace ?? row.assumedNamespace,
   }
-  const diff = yield* diffEdit({ before, after }, [pair], [], { ...options, target: undefined })
+  // A diff also installs a script's chart with its defaults, which no file does.
+  const comparedPaths = listReleases(targets).map(({ chart }) => chart.folder)
+  const diff = yield* diffEdit({ before, after }, [pair], [], { ...options, target: undefined, comparedPaths })
   return describeUnintendedChange(yield* diff.complete([]), roleEdits)
 }
 

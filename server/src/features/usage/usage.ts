@@ -1,6 +1,7 @@
 /** Compares the roles in the files with an audit log. */
 
 import type { JudgedPermission } from '../../analyzers/rbac/permissions/usage/judge.ts'
+import type { LogEvidence } from '../../analyzers/rbac/permissions/usage/log-evidence.ts'
 import { isUnused } from '../../analyzers/rbac/permissions/usage/prune-changes.ts'
 import { emptyProvenance } from '../../api/answer-notes.ts'
 import { formatTargetNames } from '../../api/target-names.ts'
@@ -12,8 +13,8 @@ import { snapshotForQuery } from '../../workspace/snapshot/query-snapshot.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readResourceNames } from '../query/known-names.ts'
 import { createRangeAdder } from '../query/permissions.ts'
-import { listAuditPolicyObjects, weighLog } from './evidence.ts'
-import { judgeInstallations, type UsageRow } from './judge-installation.ts'
+import { listAuditPolicies, weighLog } from './evidence.ts'
+import { findLoggedNamespace, judgeInstallations, type UsageRow } from './judge-installation.ts'
 import { applyRoleEdits, pruneRoles } from './prune.ts'
 
 type UsageSettings = UsageOptions & { locate?: Locate }
@@ -24,8 +25,22 @@ type AddRange = ReturnType<typeof createRangeAdder>
 export function* listDistinguishedNames(snapshot: Snapshot, options: UsageOptions): Task<Set<string>> {
   const { evidence } = weighLog(summarizeEvents([], new Set()), snapshot, options)
   const { rows } = yield* judgeInstallations(evidence, snapshotForQuery(snapshot, options), options)
-  const objects = rows.flatMap(({ value }) => value.map(({ role }) => role.object))
-  return new Set([...objects, ...listAuditPolicyObjects(snapshot)].flatMap(object => object.memo(readResourceNames)))
+  const ofPolicies = listAuditPolicies(snapshot, options).flatMap(({ object }) => object.memo(readResourceNames))
+  return new Set([...listNamesOfRoles(rows), ...ofPolicies])
+}
+
+const listNamesOfRoles = (rows: readonly UsageRow[]): string[] =>
+  rows.flatMap(({ value }) => value.flatMap(({ role }) => role.object.memo(readResourceNames)))
+
+/** Puts what no file places into the namespace that the log shows. The summary only has the resourceNames of the first place. */
+function* judgeInLoggedNamespace(evidence: LogEvidence, snapshot: Snapshot, options: UsageOptions) {
+  const judged = { ...(yield* judgeInstallations(evidence, snapshot, options)), settings: options }
+  const namespace = options.namespace === undefined ? findLoggedNamespace(judged.rows) : undefined
+  if (namespace === undefined || namespace === 'default') return judged
+  const settings = { ...options, namespace }
+  const placed = { ...(yield* judgeInstallations(evidence, snapshot, settings)), settings }
+  const names = new Set(listNamesOfRoles(judged.rows))
+  return listNamesOfRoles(placed.rows).every(name => names.has(name)) ? placed : judged
 }
 
 /** Implements `Workspace.usage`. JavaScript callers can pass anything, and a whole log is one text. */
@@ -39,12 +54,12 @@ export function findUsageOfEvents(log: Iterable<unknown>, snapshot: Snapshot, op
 export function* findUsage(
   summary: LogSummary,
   wholeSnapshot: Snapshot,
-  { locate, ...settings }: UsageSettings,
+  { locate, ...options }: UsageSettings,
 ): Task<Usage> {
-  const snapshot = snapshotForQuery(wholeSnapshot, settings)
+  const snapshot = snapshotForQuery(wholeSnapshot, options)
   renewBudget(snapshot)
-  const { evidence, period: log, problem } = weighLog(summary, wholeSnapshot, settings)
-  const { rows, provenance } = yield* judgeInstallations(evidence, snapshot, settings)
+  const { evidence, period: log, problem, auditPolicies } = weighLog(summary, wholeSnapshot, options)
+  const { rows, provenance, settings } = yield* judgeInLoggedNamespace(evidence, snapshot, options)
   if (rows.length > 1) {
     const names = formatTargetNames(rows.map(({ name }) => name))
     const message = `A log is from one installation, but these files have several: ${names}`
@@ -61,7 +76,12 @@ export function* findUsage(
   const pruning =
     settings.prune &&
     (row ? yield* findPruning({ snapshot, row, options: settings, judgeAgain }, addRange) : NO_PRUNING)
-  return { log, permissions, ...(problem && { problem }), ...(pruning && { pruning }), ...(yield* provenance()) }
+  const optional = {
+    ...(auditPolicies.length > 0 && { auditPolicies }),
+    ...(problem && { problem }),
+    ...(pruning && { pruning }),
+  }
+  return { log, permissions, ...optional, ...(yield* provenance()) }
 }
 
 const NO_PRUNING: Pruning = { files: [], removed: 0, refusals: [] }

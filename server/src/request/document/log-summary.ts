@@ -16,6 +16,12 @@ export interface SummarizedEvent extends LoggedEvent, Pick<ApiRequest, 'actingAs
   review?: ApiRequest
 }
 
+/** In milliseconds since 1970. */
+export interface LogSpan {
+  first: number
+  last: number
+}
+
 export interface LogSummary {
   counts: Map<string, number>
   /** In milliseconds since 1970. Without an event that has a time, `first` is greater than `last`. */
@@ -27,7 +33,7 @@ export interface LogSummary {
   /** The log has more different requests than the limit, so `counts` lacks some. */
   isCut: boolean
   /** The period of each file that has events with a time. */
-  spans: { first: number; last: number }[]
+  spans: LogSpan[]
   /** A log service says that its query has further results. */
   isPartialExport: boolean
   /** The names that a log service gives to the clusters of the events. */

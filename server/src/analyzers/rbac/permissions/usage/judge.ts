@@ -5,6 +5,7 @@ import type { Who } from '../../../../api/permissions.ts'
 import { groupBy } from '../../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../../base/task.ts'
 import type { Definition } from '../../../../cluster/read-definition.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
 import { isBuiltInGroup, joinSubresource, lookUpResource } from '../../../../kubernetes/resources.ts'
 import { resourceVerbs } from '../../../../kubernetes/well-known.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
@@ -15,8 +16,10 @@ import { roleRuleAllows } from '../../evaluate/match.ts'
 import type { RbacIndex } from '../../evaluate/rbac-index.ts'
 import { isStoredDefault } from '../../model/default-roles.ts'
 import type { IndexedRole, PolicyRule } from '../../model/model.ts'
+import type { IsUnplaced, LogEvidence } from './log-evidence.ts'
 import type { LoggedUse } from './logged-uses.ts'
-import { createRoleUsersFinder, type IsUnplaced, type LogEvidence } from './role-users.ts'
+import { createRoleUsersFinder } from './role-users.ts'
+import { isUseOfRole } from './subject-doubts.ts'
 import { findUnknownReason, type ReasonContext } from './unknown-reasons.ts'
 
 export type JudgedPermission = UsageDraft & { rule: PolicyRule }
@@ -30,6 +33,8 @@ export interface JudgedRole {
   allowedRequests: number
   /** The user of the question has the role, or the question has no user. */
   isAsked: boolean
+  /** As in `RoleUsers`. */
+  loggedNamespaces: readonly string[]
 }
 
 export interface UsageSettings {
@@ -37,11 +42,13 @@ export interface UsageSettings {
   definitions: readonly Definition[]
   who: Required<Who> | undefined
   isUnplaced: IsUnplaced
+  /** Those of all installations, also hooks and disabled ones. */
+  workloads: readonly Workload[]
 }
 
 export function* judgeRoles(index: RbacIndex, settings: UsageSettings): Task<JudgedRole[]> {
-  const { evidence, definitions, who, isUnplaced } = settings
-  const findUsers = createRoleUsersFinder(index, evidence, isUnplaced)
+  const { evidence, definitions, who } = settings
+  const findUsers = createRoleUsersFinder(index, settings)
   const isServed = createServedTest(definitions, evidence.log.uses)
   const askedHolders = who && [`User ${who.user}`, ...who.groups.map(group => `Group ${group}`)]
   // The controller overwrites the rules of an aggregated role, and a later role with the same name replaces an earlier one.
@@ -63,8 +70,8 @@ export function* judgeRoles(index: RbacIndex, settings: UsageSettings): Task<Jud
         return judgeItem({ role, rule, item }, isPattern ? users.uses : (usesByItem.get(item) ?? []), context)
       }),
     )
-    const isAllowed = ({ request }: LoggedUse) => role.model.rules.some(rule => roleRuleAllows(rule, request) === true)
-    return [{ role, holders, permissions, isAsked, allowedRequests: users.uses.filter(isAllowed).length }]
+    const allowedRequests = users.uses.filter(use => isUseOfRole(use, role)).length
+    return [{ role, holders, permissions, isAsked, allowedRequests, loggedNamespaces: users.loggedNamespaces }]
   })
 }
 

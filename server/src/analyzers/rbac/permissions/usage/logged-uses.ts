@@ -23,6 +23,8 @@ export interface LoggedUse {
   roles: readonly string[]
   /** The level of its events logs no bodies. */
   lacksBody: boolean
+  /** The authorizer has refused each of them. */
+  wasRefused?: boolean
 }
 
 export interface CountedEvent {
@@ -90,9 +92,16 @@ function mergeStages(counted: readonly CountedEvent[]): LoggedUse[] {
       events,
       roles: [...new Set(ofActor.flatMap(({ event }) => listAllowingRoles(event.reason)))],
       lacksBody: !ofActor.some(({ event }) => event.review) || ofActor.some(({ event }) => event.level === 'Metadata'),
+      wasRefused: wasAlwaysRefused(ofActor),
     }
     return events > 0 ? use : []
   })
+}
+
+/** The first stage has no decision yet. */
+function wasAlwaysRefused(counted: readonly CountedEvent[]): boolean {
+  const decided = counted.filter(({ event }) => event.stage !== 'RequestReceived')
+  return decided.length > 0 && decided.every(({ event }) => event.request.wasDenied)
 }
 
 /** The format of `String()` of the describers in pkg/registry/rbac/validation/rule.go. */

@@ -7,7 +7,8 @@ import { findVirtualResource } from '../../../../kubernetes/well-known.ts'
 import type { DroppingRule } from '../../../contract/usage.ts'
 import { verbsThatBelongTogether } from '../../analysis/verbs.ts'
 import type { PolicyRule } from '../../model/model.ts'
-import type { LogEvidence, RoleUsers } from './role-users.ts'
+import type { LogEvidence } from './log-evidence.ts'
+import type { RoleUsers } from './role-users.ts'
 
 /** One verb on one item of a rule's resources. */
 interface SinglePermission {
@@ -43,6 +44,9 @@ const CONSTRAINED_IDENTITIES = [
   ['impersonate:associated-node', 'nodes'],
 ] as const
 
+/** kube-apiserver ends a watch after 30 to 60 minutes (--min-request-timeout). */
+const LONGEST_WATCH = 3_600_000
+
 /** In the order in which they are tried. */
 const REASONS: readonly FindReason[] = [
   ({ apiGroup, item }) => (apiGroup + item).includes('*') && 'a wildcard also covers checks that have no event',
@@ -56,8 +60,13 @@ const REASONS: readonly FindReason[] = [
     return droppingRule && { reason: `${nameDroppingRule(droppingRule)} it`, droppingRule }
   },
   findUsedPartner,
-  ({ verb, apiGroup, item }, { isShorterThanWatch, users }) =>
-    isShorterThanWatch &&
+  ({ verb }, { hasReads }) =>
+    !hasReads &&
+    ['get', 'list', 'watch'].includes(verb) &&
+    'the log has no get or list of anyone, so its export is filtered',
+  findAdmissionCheck,
+  ({ verb, apiGroup, item }, { spans, users }) =>
+    spans.every(({ first, last }) => last - first < LONGEST_WATCH) &&
     (verb === 'watch' || (verb === 'list' && users.hasPermission('watch', apiGroup, item))) &&
     'the log spans less than an hour, and a watch can stay open that long',
   ({ rule }, { users }) =>
@@ -73,6 +82,14 @@ export function findUnknownReason(permission: SinglePermission, context: ReasonC
     if (reason) return typeof reason === 'string' ? { reason } : reason
   }
   return undefined
+}
+
+function findAdmissionCheck({ verb, item }: SinglePermission, { admissionChecks }: ReasonContext): string | undefined {
+  const check = admissionChecks.find(
+    ({ verbs, resources }) =>
+      (verbs?.includes(verb) ?? true) && (resources?.includes(item.replace(/\/.*/, '')) ?? true),
+  )
+  return check && `an admission policy in ${check.place} may check it without an event`
 }
 
 const nameDroppingRule = ({ index }: DroppingRule): string =>

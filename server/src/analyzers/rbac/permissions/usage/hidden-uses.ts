@@ -1,0 +1,64 @@
+/** Finds the uses of a permission that the files show, and that a log does not contain. */
+
+import { Cron } from 'croner'
+import type { Workload } from '../../../../cluster/workload.ts'
+import { createReader, structAt } from '../../../../objects/struct-reader.ts'
+import type { LogSpan } from '../../../../request/document/log-summary.ts'
+import { displayText } from '../../../../yaml/placeholder.ts'
+
+/** The annotations with which Helm and Argo CD run an object at some step of an installation. */
+const HOOK_ANNOTATIONS = ['helm.sh/hook', 'argocd.argoproj.io/hook']
+
+/** A run that starts in the last minutes of a log may not have sent its requests yet. */
+const RUN_TIME = 3_600_000
+
+/** Says why a workload may not have run in these periods, or returns undefined if it runs all the time or was due. */
+export function describeRareTask(workload: Workload, spans: readonly LogSpan[]): string | undefined {
+  const { kind, name, metadata } = workload
+  const title = displayText(`${kind} ${name}`)
+  if (kind === 'CronJob')
+    return isDue(workload, spans) ? undefined : `${title} has the account, and may not have run in this period`
+  if (HOOK_ANNOTATIONS.some(key => metadata.annotations.has(key)))
+    return `the hook ${title} has the account, and only runs at some steps of an installation`
+  return kind === 'Job' ? `${title} has the account, and may not have run in this period` : undefined
+}
+
+/** Without a time zone, kube-controller-manager takes its own, which is UTC on nearly all control planes. */
+function isDue({ object }: Workload, spans: readonly LogSpan[]): boolean {
+  const spec = structAt(createReader(object.root, object.path), 'spec')
+  if (spec.bool('suspend') === true) return false
+  try {
+    const schedule = new Cron(spec.text('schedule'), { timezone: spec.text('timeZone') || 'UTC', mode: '5-part' })
+    return spans.some(({ first, last }) => Number(schedule.nextRun(new Date(first)) ?? Infinity) + RUN_TIME <= last)
+  } catch {
+    // A schedule that a template fills in, or one such as "@every 5h", has no known times.
+    return false
+  }
+}
+
+/** A call of the authorizer in an admission policy or a webhook's condition. A list is undefined if an expression gives it. */
+export interface AdmissionCheck {
+  /** The name of its file. */
+  place: string
+  verbs: readonly string[] | undefined
+  resources: readonly string[] | undefined
+}
+
+/** The calls are searched in the text, so that those in templates count too. */
+export function readAdmissionCheck(place: string, text: string): AdmissionCheck[] {
+  if (!text.includes('authorizer.') || !text.includes('admissionregistration.k8s.io')) return []
+  const listArguments = (method: string) => {
+    const calls = Array.from(
+      text.matchAll(new RegExp(String.raw`\.${method}\(\s*(?:\\?["']+([\w.-]+)\\?["']+\s*\))?`, 'g')),
+      ([, name]) => name,
+    )
+    return calls.length > 0 && calls.every(name => name !== undefined) ? calls : undefined
+  }
+  return [
+    {
+      place,
+      verbs: listArguments('check'),
+      resources: text.includes('requestResource') ? undefined : listArguments('resource'),
+    },
+  ]
+}

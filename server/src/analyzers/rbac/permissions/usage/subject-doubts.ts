@@ -1,0 +1,133 @@
+/** Says why a log proves nothing about a subject of a role. */
+
+import { groupBy } from '../../../../base/group-by.ts'
+import { readWorkloadAccount } from '../../../../cluster/account-use.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
+import { impliedGroups, parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
+import { findResourceInGroup } from '../../../../kubernetes/resources.ts'
+import { displayText, hasPlaceholder } from '../../../../yaml/placeholder.ts'
+import type { Senders } from '../../../contract/usage.ts'
+import { formatSubjectName } from '../../../shared/granted-rule.ts'
+import type { Grant } from '../../analysis/grants/grants.ts'
+import { nameOfHolder, subjectOfHolder } from '../../analysis/grants/grants.ts'
+import { roleRuleAllows } from '../../evaluate/match.ts'
+import type { IndexedRole } from '../../model/model.ts'
+import { RBAC_GROUP } from '../../model/names.ts'
+import { describeRareTask } from './hidden-uses.ts'
+import type { IsUnplaced, LogEvidence } from './log-evidence.ts'
+import type { LoggedUse, LoggedUses } from './logged-uses.ts'
+import { REVIEW_GROUP } from './reviewers.ts'
+
+const WRITES = ['create', 'update', 'patch']
+
+const RBAC_RESOURCES = ['roles', 'clusterroles', 'rolebindings', 'clusterrolebindings']
+
+const SELF_REVIEWS = ['selfsubjectaccessreviews', 'selfsubjectrulesreviews']
+
+/** kube-apiserver checks a writer of roles against all its permissions, and a review can ask about any, without an event. */
+export function findSubjectDoubt(
+  holder: string,
+  evidence: LogEvidence,
+  hasPermission: HasPermission,
+): string | undefined {
+  const { log, damagedUsers } = evidence
+  const name = nameHolder(holder)
+  const uses = log.ofHolder(holder, '').filter(({ sender }) => sender)
+  if (uses.length === 0) return `${name} has no event`
+  if (uses.some(({ request }) => damagedUsers.has(request.user ?? '')))
+    return `a damaged line may be an event of ${name}`
+  if (uses.some(({ request }) => request.apiGroup === RBAC_GROUP && WRITES.includes(request.verb)))
+    return `${name} writes roles or bindings, and must have the permissions that it grants`
+  if (uses.some(({ request, lacksBody }) => SELF_REVIEWS.includes(request.resource) && lacksBody))
+    return `${name} asks for its own permissions, and the log does not say for which`
+  const writesUnseen = (resource: string) =>
+    WRITES.some(
+      verb =>
+        hasPermission(holder, verb, RBAC_GROUP, resource) && isDropped(holder, evidence, verb, RBAC_GROUP, resource),
+    )
+  if (RBAC_RESOURCES.some(writesUnseen)) return `the audit policy does not log whether ${name} writes roles or bindings`
+  if (SELF_REVIEWS.some(resource => isDropped(holder, evidence, 'create', REVIEW_GROUP, resource)))
+    return `the audit policy does not log whether ${name} asks for its own permissions`
+  return undefined
+}
+
+export function isDropped(
+  holder: string,
+  evidence: LogEvidence,
+  verb: string,
+  apiGroup: string,
+  resource: string,
+): boolean {
+  const senders = listSenders([holder], evidence.log)
+  const namespace = findResourceInGroup(apiGroup, resource)?.namespaced ? undefined : ''
+  const target = { senders, verb, apiGroup, resource, subresource: '', names: [], namespace }
+  return evidence.findDroppingRule(target) !== undefined
+}
+
+export type HasPermission = (holder: string, verb: string, group: string, resource: string) => boolean
+
+const nameHolder = (holder: string): string => {
+  const subject = subjectOfHolder(holder)
+  return displayText(`${subject.kind} ${formatSubjectName(subject)}`)
+}
+
+export const isUseOfRole = ({ request }: LoggedUse, role: IndexedRole): boolean =>
+  role.model.rules.some(rule => roleRuleAllows(rule, request) === true)
+
+/** A subject that used nothing of a role was idle. If all of it was refused, the log is from another cluster or version. */
+export function findIdleHolder(role: IndexedRole, grants: readonly Grant[], log: LoggedUses): string | undefined {
+  for (const [holder, ofHolder] of groupBy(grants, grant => grant.holder)) {
+    const uses = ofHolder
+      .flatMap(({ namespace }) => log.ofHolder(holder, namespace))
+      .filter(use => isUseOfRole(use, role))
+    if (uses.length === 0) return `${nameHolder(holder)} used nothing of the role`
+    if (uses.every(({ wasRefused }) => wasRefused))
+      return `all requests of ${nameHolder(holder)} were refused, although the role allows them`
+  }
+  return undefined
+}
+
+/** Returns a function that names a hook, Job or CronJob which has the account of a holder. */
+export function createTaskFinder(workloads: readonly Workload[], { spans }: LogEvidence, isUnplaced: IsUnplaced) {
+  const byAccount = groupBy(workloads, workload => readWorkloadAccount(workload).account)
+  return (holder: string): string | undefined => {
+    const account = parseServiceAccountUser(nameOfHolder(holder))
+    const mayShare = ({ namespace, object }: Workload) =>
+      namespace === account?.namespace || hasPlaceholder(namespace) || isUnplaced(object)
+    return byAccount
+      .get(account?.name ?? '')
+      ?.filter(mayShare)
+      .map(workload => describeRareTask(workload, spans))
+      .find(Boolean)
+  }
+}
+
+const ADMISSION_GROUP = 'admissionregistration.k8s.io'
+
+const ADMISSION_POLICIES = ['validating', 'mutating'].flatMap(type => [
+  `${type}admissionpolicies`,
+  `${type}admissionpolicybindings`,
+])
+
+/** kube-apiserver checks "get" on the paramKind of an admission policy and on the paramRef of its binding, without an event. */
+export function findParameterDoubt(holder: string, log: LoggedUses, hasPermission: HasPermission): string | undefined {
+  const isWriter = ADMISSION_POLICIES.some(resource =>
+    WRITES.some(
+      verb =>
+        hasPermission(holder, verb, ADMISSION_GROUP, resource) ||
+        log.ofHolder(holder, '').some(({ request }) => request.verb === verb && request.resource === resource),
+    ),
+  )
+  return isWriter
+    ? `${nameHolder(holder)} may write admission policies, and must be able to get their parameters`
+    : undefined
+}
+
+export function listSenders(holders: readonly string[], log: LoggedUses): Senders {
+  const logged = holders.flatMap(holder => log.ofHolder(holder, '')).flatMap(({ sender }) => sender ?? [])
+  const users = holders.filter(holder => holder.startsWith('User ')).map(nameOfHolder)
+  return {
+    known: [...logged, ...users.map(user => ({ user, groups: impliedGroups(user) }))],
+    groups: holders.filter(holder => holder.startsWith('Group ')).map(nameOfHolder),
+  }
+}
