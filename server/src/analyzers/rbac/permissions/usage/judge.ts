@@ -71,8 +71,24 @@ export function* judgeRoles(index: RbacIndex, settings: UsageSettings): Task<Jud
       }),
     )
     const allowedRequests = users.uses.filter(use => isUseOfRole(use, role)).length
-    return [{ role, holders, permissions, isAsked, allowedRequests, loggedNamespaces: users.loggedNamespaces }]
+    return [
+      {
+        role,
+        holders,
+        permissions: withoutEmptyRole(permissions),
+        isAsked,
+        allowedRequests,
+        loggedNamespaces: users.loggedNamespaces,
+      },
+    ]
   })
+}
+
+/** A role that would become empty is more likely for a task that has not run. */
+function withoutEmptyRole(permissions: JudgedPermission[]): JudgedPermission[] {
+  if (!permissions.every(({ status }) => status === 'unused')) return permissions
+  const reason = 'its subjects used nothing of the role'
+  return permissions.map(permission => ({ ...permission, status: 'not known', reason, isForWholeRole: true }))
 }
 
 const itemOf = ({ resource, subresource }: RequestAttributes): string => joinSubresource(resource, subresource)

@@ -18,8 +18,6 @@ export function listPruneChanges({ role: { model }, permissions }: JudgedRole): 
     .filter(([, ofRule]) => ofRule.some(isUnused))
     .map(([rule, ofRule]) => ({ rule, remainders: listRemainders(rule, ofRule) }))
   const rulesPath = [...model.path, 'rules']
-  if (rules.length === model.rules.length && rules.every(({ remainders }) => remainders.length === 0))
-    return [{ op: 'set', path: rulesPath, value: [] }]
   return rules.flatMap(({ rule, remainders: [inPlace, ...others] }): Change[] => {
     if (!inPlace) return [{ op: 'remove', path: rule.path }]
     const { apiGroups, resourceNames } = rule

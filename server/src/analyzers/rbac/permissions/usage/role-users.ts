@@ -16,7 +16,7 @@ import type { LoggedUse } from './logged-uses.ts'
 import { findReviewDoubts, listReviewers, REVIEW_GROUP, REVIEWS } from './reviewers.ts'
 import {
   createTaskFinder,
-  findIdleHolder,
+  findIdleDoubt,
   findParameterDoubt,
   findSubjectDoubt,
   isDropped,
@@ -59,7 +59,12 @@ export function createRoleUsersFinder(
         ?.some(({ given }) => given.rules.some(({ rule }) => hasVerbOn(rule, verb, group, resource))),
     )
   const findTask = createTaskFinder(workloads, evidence, isUnplaced)
-  const doubtAbout = memoize((holder: string) => findSubjectDoubt(holder, evidence, hasPermission) ?? findTask(holder))
+  const doubtAbout = memoize(
+    (holder: string) =>
+      findSubjectDoubt(holder, evidence, hasPermission) ??
+      findIdleDoubt(holder, grantsByHolder.get(holder) ?? [], log) ??
+      findTask(holder),
+  )
   const reviewers = listReviewers(log, [...grantsByHolder.keys()], holder =>
     REVIEWS.some(
       resource =>
@@ -95,11 +100,7 @@ export function createRoleUsersFinder(
       senders: listSenders(holders, log),
       hasPermission: (...permission) => holders.some(holder => hasPermission(holder, ...permission)),
       doubt:
-        evidence.doubt ??
-        findRoleDoubt(role, grants) ??
-        holders.map(doubtAbout).find(Boolean) ??
-        findIdleHolder(role, grants, log) ??
-        reviewDoubts.ofRole,
+        evidence.doubt ?? findRoleDoubt(role, grants) ?? holders.map(doubtAbout).find(Boolean) ?? reviewDoubts.ofRole,
       doubtOfGet:
         reviewDoubts.ofGet ?? holders.map(holder => findParameterDoubt(holder, log, hasPermission)).find(Boolean),
       loggedNamespaces: listNamespacesOfUses(movedUses.filter(use => isUseOfRole(use, role))),

@@ -74,17 +74,19 @@ const nameHolder = (holder: string): string => {
 export const isUseOfRole = ({ request }: LoggedUse, role: IndexedRole): boolean =>
   role.model.rules.some(rule => roleRuleAllows(rule, request) === true)
 
-/** A subject that used nothing of a role was idle. If all of it was refused, the log is from another cluster or version. */
-export function findIdleHolder(role: IndexedRole, grants: readonly Grant[], log: LoggedUses): string | undefined {
-  for (const [holder, ofHolder] of groupBy(grants, grant => grant.holder)) {
-    const uses = ofHolder
-      .flatMap(({ namespace }) => log.ofHolder(holder, namespace))
-      .filter(use => isUseOfRole(use, role))
-    if (uses.length === 0) return `${nameHolder(holder)} used nothing of the role`
-    if (uses.every(({ wasRefused }) => wasRefused))
-      return `all requests of ${nameHolder(holder)} were refused, although the role allows them`
-  }
-  return undefined
+/**
+ * A subject that used none of its roles was idle, even if it asked for /version. If all was refused, the log is from another
+ * cluster or version. `grants` are those of the holder.
+ */
+export function findIdleDoubt(holder: string, grants: readonly Grant[], log: LoggedUses): string | undefined {
+  const rules = grants.flatMap(({ given }) => given.rules)
+  const uses = log
+    .ofHolder(holder, '')
+    .filter(({ request }) => rules.some(({ rule }) => roleRuleAllows(rule, request) === true))
+  if (grants.length === 0 || uses.some(({ wasRefused }) => !wasRefused)) return undefined
+  return uses.length === 0
+    ? `${nameHolder(holder)} used nothing of the role`
+    : `all requests of ${nameHolder(holder)} were refused, although the files allow them`
 }
 
 /** Returns a function that names a hook, Job or CronJob which has the account of a holder. */
