@@ -44,6 +44,7 @@ const KNOW_ANALYZERS = [
   'server/src/analyzers/index.ts',
   'server/src/analyzers/schemas.ts',
   'server/src/analyzers/hosts.ts',
+  'server/src/cli/input/audit-policy-option.ts',
   'server/src/features/allow/log.ts',
   'server/src/features/check/event-recorder.ts',
   'server/src/features/check/go-problems.ts',

@@ -85,6 +85,8 @@ export interface LogCoverage extends LogVolume {
   higherLevel: LogVolume
   /** Set if the log has too many distinct events to track. The sizes of the sources are then lower bounds. */
   areSourcesEstimated?: true
+  /** Set for entries of GKE. The sizes are then those of the fields that Whichrule reads, and not of the logged events. */
+  areSizesUnknown?: true
   /**
    * Suggested rules that drop the largest sources but no sensitive operation. They must be inserted at the top of the
    * policy.

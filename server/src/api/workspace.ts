@@ -114,7 +114,8 @@ export interface Workspace {
 
   /**
    * Says of each permission whether an audit log shows it as used or unused, or why that is not known. The workspace must
-   * have the audit policy. Each item of `log` is one event, as JSON text or parsed; it is read once, and not kept.
+   * have the audit policy, unless `auditPolicy` names a cloud. Each item of `log` is an event or an export of a log service,
+   * as JSON text or parsed; it is read once, and not kept.
    *
    * @example
    * workspace.usage(lines, { prune: true }).pruning?.files // [{ uri: 'role.yaml', text: 'the whole new text' }]

@@ -2,7 +2,7 @@
 
 import { formatGrantedVerbs, formatPermissionTarget, WITHOUT_CORE_GROUP } from '../analyzers/shared/permission-words.ts'
 import type { LogPeriod, PermissionUsage, Usage } from '../api/usage.ts'
-import { formatCount, formatQuantity } from '../base/wording.ts'
+import { formatCount, formatQuantity, listFirstNames } from '../base/wording.ts'
 
 export const USAGE_SIGNS: Readonly<Record<PermissionUsage['status'], string>> = {
   used: '✓',
@@ -19,13 +19,24 @@ const UNITS = [
 ] as const
 
 /** "38 events from 2026-03-02 to 2026-03-16 (14 days)" */
-export function formatLogPeriod({ events, from, to }: LogPeriod): string {
+function formatLogPeriod({ events, from, to, seconds }: LogPeriod): string {
   if (from === undefined || to === undefined) return countOf(events, 'event')
-  const duration = Date.parse(to) - Date.parse(from)
+  const duration = seconds === undefined ? Date.parse(to) - Date.parse(from) : seconds * 1_000
   const [unit, length] = UNITS.find(([, milliseconds]) => duration >= milliseconds) ?? ['second', 1_000]
   const [firstDay, lastDay] = [from, to].map(time => time.slice(0, 10))
   const days = firstDay === lastDay ? `on ${firstDay}` : `from ${firstDay} to ${lastDay}`
   return `${countOf(events, 'event')} ${days} (${formatQuantity(Math.floor(duration / length), unit)})`
+}
+
+/** "38 events from 2026-03-02 to 2026-03-16 (14 days), with the audit policy in audit-policy.yaml" */
+export function formatUsageHeading({ log, auditPolicies = [] }: Usage): string {
+  if (auditPolicies.length === 0) return formatLogPeriod(log)
+  const names = listFirstNames(auditPolicies)
+  // The title of a published policy is a phrase, and that of any other is the name of its file.
+  const prefix = names.startsWith('the audit policy ')
+    ? ''
+    : `the audit ${auditPolicies.length > 1 ? 'policies' : 'policy'} in `
+  return `${formatLogPeriod(log)}, with ${prefix}${names}`
 }
 
 /** "get on configmaps named prices" */
@@ -36,6 +47,10 @@ export function formatUsedPermission({ verb, apiGroups, resource, resourceNames 
       : { resources: [], nonResourceURLs: [resource] }
   return `${formatGrantedVerbs([verb])} on ${formatPermissionTarget({ ...lists, apiGroups, resourceNames }, WITHOUT_CORE_GROUP)}`
 }
+
+/** Whether it would help to name the audit policy. That of GKE is not published. */
+export const needsAuditPolicy = ({ problem }: Usage, { isFromGke }: { isFromGke: boolean }): boolean =>
+  (problem?.id === 'no-policy' || problem?.id === 'wrong-policy') && !isFromGke
 
 /** "37 events", "unused", "not known: a client lists before it watches" */
 export function formatUsageStatus({ status, events, reason }: PermissionUsage): string {

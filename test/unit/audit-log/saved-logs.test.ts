@@ -3,6 +3,8 @@ import { gzipSync } from 'node:zlib'
 import * as fc from 'fast-check'
 import { describe, it } from 'vitest'
 import { readLogParts } from '../../../server/src/node/audit-log/log-parts.ts'
+import { type EventVisitor, visitAuditEvents } from '../../../server/src/request/document/envelope.ts'
+import { createExportFacts } from '../../../server/src/request/document/log-services.ts'
 import { listLogRecords, parseJsonObject } from '../../../server/src/request/document/split-log.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { runsOf } from '../../support/amount.ts'
@@ -22,16 +24,21 @@ const LIST = {
   items: EVENTS.map(({ kind, apiVersion, ...item }) => item),
 }
 
-/** Returns the auditID of each record, or "?" for other text, if the log arrives in chunks of this size. */
+/** Returns the auditID of each event, or "?" for other text, if the log arrives in chunks of this size. */
 async function readIds(log: string | Buffer, chunkSize: number): Promise<unknown[]> {
   const bytes = Buffer.from(log)
   async function* stream() {
     for (let at = 0; at < bytes.length; at += chunkSize) yield bytes.subarray(at, at + chunkSize)
   }
   const ids: unknown[] = []
+  const visitor: EventVisitor = {
+    facts: createExportFacts(),
+    visitEvent: ({ auditID }) => ids.push(auditID),
+    visitDamaged: () => ids.push('?'),
+  }
   for await (const part of readLogParts(stream())) {
     for (const { start, end } of listLogRecords(part.toString('latin1')))
-      ids.push(parseJsonObject(part.toString('utf8', start, end))?.auditID ?? '?')
+      if (!visitAuditEvents(parseJsonObject(part.toString('utf8', start, end)), visitor)) ids.push('?')
   }
   return ids
 }
@@ -46,7 +53,10 @@ const JSON_FORMS: Record<string, string> = {
   'an indented array': indented(EVENTS),
   'an EventList': compact(LIST),
   'an indented EventList with sorted keys': indented(sorted(LIST)),
-  'an array of EventLists': compact([LIST, { ...LIST, items: [] }]),
+  'an array of EventLists': compact([
+    { ...LIST, items: LIST.items.slice(0, 1) },
+    { ...LIST, items: LIST.items.slice(1) },
+  ]),
 }
 
 const OTHER_FORMS: Record<string, string | Buffer> = {

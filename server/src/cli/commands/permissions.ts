@@ -12,6 +12,7 @@ import { formatOption, NAMESPACE_OPTION, parseNamespaceOption } from '../argumen
 import type { View } from '../check/report.ts'
 import { formatJsonOutput } from '../formats/json.ts'
 import { formatAdminPathsText, formatHoldersText, formatPermissionsText } from '../formats/permissions.ts'
+import { parseAuditPolicyOption } from '../input/audit-policy-option.ts'
 import { failAtExceededLimits } from '../input/exceeded-limits.ts'
 import { PATHS_HELP } from '../input/find-files.ts'
 import { separateLogs } from '../input/further-logs.ts'
@@ -24,7 +25,7 @@ import { REQUEST_OPTIONS, withRequestFlags } from '../questions/request-argument
 import { clusterQuestionOfRequests } from '../questions/requests.ts'
 import { runWithProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import { printUsage, USAGE_OPTIONS } from './usage.ts'
+import { parseMinimumPeriod, printUsage, USAGE_OPTIONS } from './usage.ts'
 import { requireCompleteConfigurations, requireWritableInput } from './write-edit.ts'
 
 const FORMATS = ['text', 'json'] as const
@@ -47,6 +48,7 @@ export const permissionsCommand: Command<typeof OPTIONS> = {
     'whichrule permissions "kubectl delete pod web-0 -n shop" manifests/',
     'whichrule permissions "become cluster-admin"',
     'whichrule permissions --log audit.log --prune deploy/ audit-policy.yaml',
+    'whichrule permissions --log export.json --audit-policy eks deploy/',
   ],
   usage: [
     '--as USER [OPTIONS] [PATH…]',
@@ -73,12 +75,19 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const { format = 'text', prune, write } = values
   const { logs, paths } = await separateLogs('log', values.log, positionals, terminal)
   rejectContradictions(request, values, paths)
+  const auditPolicy = parseAuditPolicyOption(values['audit-policy'], terminal)
+  const minimumPeriod = parseMinimumPeriod(values['min-period'])
+  const inputs = [
+    ...pathsOrDefault(paths, values),
+    ...(auditPolicy && !auditPolicy.published ? [auditPolicy.name] : []),
+  ]
   const cliOptions = { namespace: parseNamespaceOption(values.namespace) }
   const needs = clusterQuestionOfRequests(request === undefined ? [] : [request])
-  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, cliOptions, {
+  const { groups } = await readFilesToCheck(inputs, terminal, values, cliOptions, {
     ...needs,
     ...(!needs.analyzers?.includes('rbac') && { analyzers: ['rbac'] }),
     needsMarkers: prune === true,
+    logs,
   })
   if (write) requireCompleteConfigurations(groups)
   const mergedGroup = openGroupsAsCluster(groups, cliOptions, values.target)
@@ -87,7 +96,7 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   if (logs) {
     return await printUsage(
-      { logs, who: who.user || who.groups ? who : undefined, prune, write, format },
+      { logs, who: who.user || who.groups ? who : undefined, auditPolicy, minimumPeriod, prune, write, format },
       mergedGroup,
       view,
     )
@@ -102,7 +111,8 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
 function rejectContradictions(request: string | undefined, values: Values, paths: readonly string[]): void {
   const { log, prune, write, as, subresource, selector } = values
   if (write && !prune) throw new CommandError('--write needs --prune.')
-  if (prune && !log) throw new CommandError('--prune needs an audit log: --log FILE.')
+  const logOption = (['prune', 'audit-policy', 'min-period'] as const).find(name => values[name] !== undefined)
+  if (logOption && !log) throw new CommandError(`--${logOption} needs an audit log: --log FILE.`)
   if (log && request !== undefined)
     throw new CommandError('--log cannot be used with a request. Select roles with --as.')
   if (log?.includes('-') && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')

@@ -20,9 +20,10 @@ export function formatReplaySummary(judged: readonly JudgedEntry[], log: Request
   if (log.eventCount === 0) return [counts, ...unknownUsers]
   const header = [`${formatNumberOf(log.eventCount, 'event')}, ${counts}`, ...unknownUsers]
   if (!hasAccessVerdict(judged)) return [...header, 'No RBAC or network policy in these files applies to the events.']
-  const { stillDenied, uncertain, broken } = compareWithLog(judged)
+  const { stillDenied, uncertain, broken, ofOtherAuthorizer } = compareWithLog(judged)
   return [
     ...header,
+    ...formatOtherAuthorizer(ofOtherAuthorizer),
     ...(stillDenied.length > 0 ? formatEventList('Refused in the log, and still denied', stillDenied) : []),
     ...(uncertain.length > 0 ? formatEventList('Allowed in the log, but not certain with these files', uncertain) : []),
     ...formatBrokenEvents(broken),
@@ -31,6 +32,13 @@ export function formatReplaySummary(judged: readonly JudgedEntry[], log: Request
 
 export const formatBrokenEvents = (broken: readonly JudgedEntry[]): string[] =>
   formatEventList('Allowed in the log, but denied by these files', broken)
+
+/** Formats one line about the events that do not need the files' roles, if there are any. */
+function formatOtherAuthorizer(judged: readonly JudgedEntry[]): string[] {
+  if (judged.length === 0) return []
+  const events = formatNumberOf(sum(judged.map(({ entry }) => entry.count)), 'event')
+  return [`Allowed by another authorizer than RBAC, so these files cannot break them: ${events}.`]
+}
 
 /** Formats one line about the users that no file has, if there are any. The most active users come first. */
 export function formatUnknownUsers(eventCounts: ReadonlyMap<string, number>): string[] {

@@ -9,8 +9,8 @@ import { formatQuantity } from '../../base/wording.ts'
 import { createColumn } from '../../output/columns.ts'
 import { formatCommentLine, formatCommentSection } from '../../output/edit-comments.ts'
 import {
-  formatLogPeriod,
   formatPruneTitle,
+  formatUsageHeading,
   formatUsageStatus,
   formatUsedPermission,
   summarizeUsage,
@@ -32,7 +32,7 @@ export function formatUsageText(usage: Usage, view: View): string {
   const hasUnused = usage.permissions.some(({ status }) => status === 'unused')
   const roles = Array.from(groupBy(usage.permissions, ({ role }) => role))
   const lines = [
-    paint.bold(formatLogPeriod(usage.log)),
+    paint.bold(toPrintableLine(formatUsageHeading(usage))),
     ...roles.flatMap(([role, permissions]) => [paint.bold(toPrintableLine(role)), ...formatRole(permissions, view)]),
     ...summarizeUsage(usage).map(sentence => toPrintableLine(withPeriod(sentence))),
     ...formatTargetLines(usage).map(line => paint.dim(toPrintableLine(line))),
@@ -77,7 +77,7 @@ export function formatPruningText(
     usage.permissions
       .filter(permission => permission.role === role && permission.status === 'unused')
       .map(permission => `  ${formatUsedPermission(permission)}  ${formatPlace(permission, terminal)}`)
-  const sentences = [formatLogPeriod(usage.log), ...summarizeUsage(usage)].map(withPeriod)
+  const sentences = [formatUsageHeading(usage), ...summarizeUsage(usage)].map(withPeriod)
   return [
     [...sentences, ...formatTargetLines(usage)].map(formatCommentLine).join(''),
     removed > 0 ? formatCommentLine(formatPruneTitle(removed)) + formatPatch(changes, terminal) : '',

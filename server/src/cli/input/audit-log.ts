@@ -1,6 +1,8 @@
 import { fstatSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
+import { listLogFolder } from '../../node/audit-log/log-folder.ts'
 import type { LogReader } from '../../node/audit-log/read-log.ts'
+import { withForwardSlashes } from '../../node/files/configuration.ts'
 import { openRegularFile } from '../../node/files/read-file.ts'
 import { parseFileDescriptor } from '../arguments/arguments.ts'
 import type { Terminal } from '../terminal/terminal.ts'
@@ -11,6 +13,7 @@ export async function readAuditLogs<T>(read: (reader: LogReader) => Promise<T>, 
   const emptyFiles: string[] = []
   const log = await read({
     worker: terminal.logWorker,
+    listFolder: name => listFilesOfLogFolder(name, terminal),
     open: file => streamWithProgress(file, terminal, () => emptyFiles.push(file)),
     fail: terminal.fail,
   })
@@ -19,6 +22,12 @@ export async function readAuditLogs<T>(read: (reader: LogReader) => Promise<T>, 
   if (emptyPipe !== undefined) throw emptyPipeError(emptyPipe)
   return log
 }
+
+/** Returns undefined if the value of --log or --requests is not a folder. */
+export const listFilesOfLogFolder = (word: string, { cwd }: Terminal): string[] | undefined =>
+  parseFileDescriptor(word) === undefined
+    ? listLogFolder(resolve(cwd, word))?.map(name => withForwardSlashes(join(word, name)))
+    : undefined
 
 /** Streams a file or pipe, and shows how much has been read. Calls `onEmpty` if it had no data. */
 export async function* streamWithProgress(

@@ -6,12 +6,14 @@ import { fileNameOfPath, isGoFile, isInstallerFileName, isYamlFileName } from '.
 import { readLogParts } from '../../node/audit-log/log-parts.ts'
 import { NO_EVENTS } from '../../node/audit-log/read-log.ts'
 import { describeSystemError } from '../../node/files/read-file.ts'
+import { stringifyIfPossible } from '../../request/document/envelope.ts'
+import { isOfLogService } from '../../request/document/log-services.ts'
 import { readDocumentRequests } from '../../request/document/parse.ts'
-import { listLogRecords, parseJsonObject } from '../../request/document/split-log.ts'
+import { listLogRecords, mentionsAuditEvent, parseJsonObject } from '../../request/document/split-log.ts'
 import { readJsonFlow } from '../../request/flow/json.ts'
 import { readHubbleFlows } from '../../request/flow/parse.ts'
 import { LINE_VERBS } from '../../request/line/verb-line.ts'
-import type { JsonObject } from '../../request/model/value.ts'
+import { isRequestMapping, type JsonObject } from '../../request/model/value.ts'
 import { isErrorText, parseRequest } from '../../request/parse-request.ts'
 import { parseFileDescriptor } from '../arguments/arguments.ts'
 import { CommandError } from '../arguments/command.ts'
@@ -104,11 +106,14 @@ function classifyFirstRecord(text: string, file: string, option: LogOption): Con
 
 function classifyRecord(text: string, option: LogOption): Content {
   const json = parseJsonObject(text)
+  // A List can have manifests, reviews or events.
+  const [item] = json?.apiVersion && Array.isArray(json.items) ? json.items : []
+  if (isRequestMapping(item)) return classifyRecord(stringifyIfPossible({ ...item, items: undefined }), option)
   const document = json && readDocumentRequests(json)
   const isRequest = document !== undefined && 'requests' in document
   const isObject = json ? isJsonManifest(json) : /^apiVersion: /.test(text)
   if (isObject && !isRequest) return 'input'
-  if (text.includes('"requestURI')) return 'log'
+  if (mentionsAuditEvent(text) || (json && isOfLogService(json))) return 'log'
   if (option === 'log') return 'other'
   const isFlow = json ? readJsonFlow(json) !== undefined : readHubbleFlows(text).length > 0
   return isRequest || isFlow || isErrorText(text) || 'requests' in parseRequest(text, undefined, '') ? 'log' : 'other'

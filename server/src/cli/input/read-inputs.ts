@@ -1,10 +1,10 @@
 /** Finds and reads the files in a command's paths, and the files that they are built from. */
 
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { isJsonnetFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { compileIgnoreList } from '../../config/ignore.ts'
-import { realPathOf } from '../../node/files/boundary.ts'
+import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { type ConfigFile, withForwardSlashes } from '../../node/files/configuration.ts'
 import { spellAsOnDisk } from '../../node/files/spelling.ts'
 import { isFileAt } from '../../node/files/walk.ts'
@@ -20,6 +20,8 @@ import { readInputFiles, readMarkerFiles, type TextFile } from './text-file.ts'
 export interface InputsQuestion {
   /** Also read Go files with kubebuilder markers, because the command may look at roles. */
   needsMarkers?: boolean
+  /** The files and folders of --log or --requests. An export in JSON would otherwise be read as a manifest. */
+  logs?: readonly string[] | undefined
   /** Patterns like those of `ignore` in a configuration, relative to the current folder. */
   exclude?: readonly string[] | undefined
 }
@@ -49,7 +51,8 @@ export async function readPathInputs(
   { terminal, reader, configOf, reportedUris, onMissing }: ReadContext,
 ): Promise<Inputs> {
   const otherPaths: string[] = []
-  const allFiles = findInputFiles(paths, terminal, onMissing, path => otherPaths.push(path))
+  const foundFiles = findInputFiles(paths, terminal, onMissing, path => otherPaths.push(path))
+  const allFiles = withoutLogs(foundFiles, question.logs ?? [], terminal)
   const listedFiles = allFiles.filter(file => !isInstallerInput(file))
   const candidates = listedFiles.filter(file => !isFoundJsonnet(file) && !isFoundGoFile(file))
   const isExcluded = createExcludeFilter(question.exclude ?? [], terminal)
@@ -114,6 +117,16 @@ async function readBuilds(
   }
   return builds
 }
+
+/** A folder of logs that is also a PATH, or contains one, keeps its manifests. */
+function withoutLogs(files: InputFile[], logs: readonly string[], { cwd }: Terminal): InputFile[] {
+  const logPaths = logs.map(log => resolve(cwd, log))
+  const isLog = ({ path = '', depth = 0 }: InputFile) =>
+    path.endsWith('.json') && logPaths.some(log => isPathWithin(log, path) && countSteps(log, path) < depth)
+  return logs.length > 0 ? files.filter(file => !isLog(file)) : files
+}
+
+const countSteps = (from: string, to: string): number => relative(from, to).split(sep).filter(Boolean).length
 
 const isFoundJsonnet = ({ uri, depth }: InputFile): boolean => Boolean(depth) && isJsonnetFile(uri)
 

@@ -29,6 +29,7 @@ import { withNamedChart } from '../input/named-chart.ts'
 import { expandTargetOption, filterGroupsByTarget } from '../input/target.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import { inferHelmOption } from './infer-helm-option.ts'
+import { createKnownBindingTest } from './known-bindings.ts'
 import { listRequestFlags, REQUEST_OPTIONS, withRequestFlags } from './request-arguments.ts'
 import { type LogEntry, RequestLog } from './request-log.ts'
 import { clusterQuestionOfFiles, clusterQuestionOfRequests, type RequestContext } from './requests.ts'
@@ -41,7 +42,7 @@ export const QUESTION_OPTIONS = {
     multiple: true,
     isPath: true,
     description:
-      'Read requests from a log, or from a file with one request per line. The file can be gzipped, and further logs can follow it. Duplicates and lines without a request are skipped.',
+      'Read requests from a log, a folder of logs, or a file with one request per line. A log can be gzipped or exported from a log service, and further logs can follow it. Duplicates and lines without a request are skipped.',
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,
@@ -83,7 +84,11 @@ export async function openQuestions(command: string, args: Arguments, terminal: 
       ? clusterQuestionOfRequests(requestTexts)
       : await clusterQuestionOfFiles(logs, terminal)
   const needsMarkers = logs !== undefined || clusterNeeds.analyzers?.includes('rbac') === true
-  const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, { ...clusterNeeds, needsMarkers })
+  const { groups } = await readFilesToCheck(folders, terminal, values, cliOptions, {
+    ...clusterNeeds,
+    needsMarkers,
+    logs,
+  })
   const openGroups = groups.map(group => openFileGroup(group, cliOptions))
   const chosen = filterGroupsByTarget(openGroups, values.target).map(narrowGroupToQuery)
   const together =
@@ -113,7 +118,8 @@ function openRequestLog(
 ): RequestLog {
   const findScope = (request: ApiRequest) => runSync(findLogScope(request, snapshot, { ...options, target }))
   const guardedGroup = options.bucketPermission?.group || SDEWAN_GROUP
-  return new RequestLog(sources, { ...context, findScope, guardedGroup })
+  const namesKnownBinding = createKnownBindingTest(snapshot, { ...options, target })
+  return new RequestLog(sources, { ...context, findScope, namesKnownBinding, guardedGroup })
 }
 
 /**

@@ -68,13 +68,20 @@ interface Replay {
   uncertain: JudgedEntry[]
   /** Worked in the log, but denied by the files. */
   broken: JudgedEntry[]
+  /** Worked in the log because of another authorizer, and not certainly allowed by the files. */
+  ofOtherAuthorizer: JudgedEntry[]
 }
 
 export function compareWithLog(judged: readonly JudgedEntry[]): Replay {
   const refused = judged.filter(({ entry }) => entry.kind === 'refused')
   const wasDropped = createConnectionMatcher(refused.flatMap(({ entry }) => entry.requests))
-  const worked = judged.filter(({ entry }) => entry.kind === 'worked' && !wasDropped(entry))
+  const worked = judged.filter(
+    ({ entry }) => entry.kind === 'worked' && !entry.isOfOtherAuthorizer && !wasDropped(entry),
+  )
   return {
+    ofOtherAuthorizer: judged.filter(
+      ({ entry, word }) => entry.isOfOtherAuthorizer && (word === 'Denied' || word === 'Depends'),
+    ),
     stillDenied: refused.filter(({ word }) => word === 'Denied'),
     uncertain: worked.filter(({ word }) => word === 'Depends'),
     broken: worked.filter(({ word }) => word === 'Denied'),

@@ -6,6 +6,7 @@ import { runSync } from '../../base/task.ts'
 import { formatQuantity, listFirstNames } from '../../base/wording.ts'
 import type { LogScope } from '../../features/query/log-scope.ts'
 import { isAuditEvent } from '../../request/document/audit-event.ts'
+import { isOfOtherAuthorizer, readAuthorizerReason } from '../../request/document/authorizer-reason.ts'
 import {
   eventTargetKey,
   haveSameSender,
@@ -38,6 +39,8 @@ export interface LogEntry {
   main?: number | undefined
   /** Audit events and flows have an outcome. Other lines are an error message, or a request as a user types it. */
   kind: LoggedOutcome | 'error' | 'typed'
+  /** True if its events worked because of another authorizer than RBAC, so that no change of a role can break them. */
+  isOfOtherAuthorizer?: boolean
   /** Grows until the whole log is read, like `names`. */
   count: number
   /** The object names of its audit events: all if they were refused, because an edit can need them, and else two. */
@@ -46,6 +49,8 @@ export interface LogEntry {
 
 interface LogContext extends RequestContext {
   findScope(request: ApiRequest): LogScope
+  /** Whether an authorizer's reason names a binding that the files have. */
+  namesKnownBinding(reason: string): boolean
   /** The API group of the label-permission webhook. */
   guardedGroup: string
 }
@@ -82,12 +87,10 @@ export class RequestLog {
 
   /** Yields each entry when it first appears, so that a pipe that stays open gets answers. Fails if there is none. */
   async *read(terminal: Terminal): AsyncGenerator<LogEntry> {
-    for (const source of this.sources) {
-      for await (const records of readRecordBatches(source, terminal)) {
-        const knownCount = this.entries.length
-        for (const record of records) this.addRecord(record)
-        yield* this.entries.slice(knownCount)
-      }
+    for await (const records of readRecordBatches(this.sources, terminal)) {
+      const knownCount = this.entries.length
+      for (const record of records) this.addRecord(record)
+      yield* this.entries.slice(knownCount)
     }
     const { count, example } = this.skipped
     if (this.entries.length === 0) {
@@ -121,7 +124,9 @@ export class RequestLog {
       this.skipped.example ||= `${this.formatLine(record)}: The event has no response status, or status 401.`
     const sender = outcome && this.findSender(event, record)
     if (!sender) return
-    if (sender.isInFiles) this.countEvent(event, outcome, sender, record)
+    // The files can have lost a user whom one of their bindings allowed.
+    if (sender.isInFiles || this.context.namesKnownBinding(readAuthorizerReason(event)))
+      this.countEvent(event, outcome, sender, record)
     else this.unknownUsers.set(sender.name, (this.unknownUsers.get(sender.name) ?? 0) + 1)
   }
 
@@ -144,15 +149,19 @@ export class RequestLog {
   private countEvent(event: JsonObject, outcome: LoggedOutcome, sender: Sender, record: NumberedRecord): void {
     const { entries, isNameListed } = sender
     const target = eventTargetKey(event, { isNameListed, guardedGroup: this.context.guardedGroup })
+    const isOfOther = outcome === 'worked' && isOfOtherAuthorizer(readAuthorizerReason(event))
     for (const verb of listAuthorizedVerbs(event)) {
-      const key = `${outcome} ${verb} ${target}`
+      const key = `${isOfOther ? 'other' : outcome} ${verb} ${target}`
       if (!entries.has(key)) {
         const request = readLoggedRequest(event, verb)
         if ('misread' in request) {
           this.skip(record, request.misread.message)
           return
         }
-        entries.set(key, this.createEntry(outcome, { requests: [request] }))
+        entries.set(
+          key,
+          Object.assign(this.createEntry(outcome, { requests: [request] }), { isOfOtherAuthorizer: isOfOther }),
+        )
       }
       const entry = entries.get(key) as LogEntry
       entry.count++
@@ -216,7 +225,7 @@ export class RequestLog {
   }
 
   private formatLine({ source, line }: NumberedRecord): string {
-    return this.sources.length > 1 ? `Line ${line} of ${source}` : `Line ${line}`
+    return this.sources.length > 1 || source !== this.sources[0] ? `Line ${line} of ${source}` : `Line ${line}`
   }
 }
 
@@ -224,7 +233,9 @@ export class RequestLog {
 function describeUnreadableText(text: string): string | undefined {
   const limit = INPUT_LIMITS.smallFileBytes
   if (text.length > limit) return `The text is not valid JSON, and has more than ${limit / 1_000_000} MB.`
-  return /^\{\r?\n|"auditID"/.test(text) ? 'The JSON value is damaged or cut off.' : undefined
+  return /^\{\r?\n|"(?:auditID|AuditId|protoPayload)\\*"/.test(text)
+    ? 'The JSON value is damaged or cut off.'
+    : undefined
 }
 
 type ParsedLine = Pick<LogEntry, 'requests' | 'main'>

@@ -35,12 +35,10 @@ export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQues
 export async function clusterQuestionOfFiles(sources: readonly string[], terminal: Terminal): Promise<ClusterQuestion> {
   if (sources.some(source => parseFileDescriptor(source) !== undefined)) return {}
   let question = NOTHING
-  for (const source of sources) {
-    for await (const records of readRecordBatches(source, terminal)) {
-      for (const { text, json } of records) {
-        if (json && isAuditEvent(json)) return {}
-        question = withNeedsOf(question, text)
-      }
+  for await (const records of readRecordBatches(sources, terminal)) {
+    for (const { text, json } of records) {
+      if (json && isAuditEvent(json)) return {}
+      question = withNeedsOf(question, text)
     }
   }
   return question === NOTHING ? {} : question

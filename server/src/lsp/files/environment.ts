@@ -31,7 +31,7 @@ export interface Environment {
   /** The cache of remote charts; absent in a browser. */
   downloads?: Downloads
   /** Reads audit logs; absent in a browser. */
-  logs?: Pick<LogReader, 'worker' | 'open'>
+  logs?: Pick<LogReader, 'worker' | 'listFolder' | 'open'>
   /** The URI of the folder that `Problem.docs` is relative to; absent if unknown. */
   docsBase?: string
 }

@@ -26,6 +26,7 @@ import { relocateObject } from '../files/located-object.ts'
 import type { HoldersResult, Limited, PermissionsResult, SubjectsResult } from '../protocol.ts'
 import { awaitQueryContext, type QueryContext } from '../session/query-context.ts'
 import type { OpenText } from '../session/session.ts'
+import { type ChosenPolicy, readAuditPolicyParam } from './audit-policy-param.ts'
 import { parseAccessQuestion } from './parse-question.ts'
 import { findOpenObject } from './requested-objects.ts'
 import { markUsedActions, type ReadLogs, readSelectedLogs, toPruneResult, toUsageReport } from './usage.ts'
@@ -42,31 +43,41 @@ export async function handlePrune(text: OpenText, params: unknown, token: Cancel
   const logs = await readLogsParam(context, text, params, token)
   if (!logs) return null
   if (logs.problems.length > 0) return { edits: [], reason: logs.problems.join(' ') }
-  const settings = { ...toQueryOptions(text, context), who: readWhoParams(params), prune: true }
-  return toPruneResult(
-    findUsage(logs.summary, context.snapshot, settings),
-    context.snapshot,
-    text.session.client.encoding,
-  )
+  const settings = { ...toUsageOptions(text, context, logs), who: readWhoParams(params), prune: true }
+  return toPruneResult(findUsage(logs.summary, logs.snapshot, settings), logs.snapshot, text.session.client.encoding)
 }
 
-async function readLogsParam(context: QueryContext, text: OpenText, params: unknown, token: CancellationToken) {
+type LogsWithPolicy = ReadLogs & Omit<ChosenPolicy, 'problem'>
+
+async function readLogsParam(
+  context: QueryContext,
+  text: OpenText,
+  params: unknown,
+  token: CancellationToken,
+): Promise<LogsWithPolicy | undefined> {
   const { logs } = isObject(params) ? params : {}
   if (logs === undefined || logs === null) return undefined
-  const options = { ...context.options, who: readWhoParams(params) }
+  const { problem, ...policy } = await readAuditPolicyParam(params, context.snapshot, text.session)
+  const options = { ...context.options, who: readWhoParams(params), auditPolicy: policy.auditPolicy }
   const names = await runCancellable(
-    listDistinguishedNames(context.snapshot, options),
+    listDistinguishedNames(policy.snapshot, options),
     () => token.isCancellationRequested,
   )
-  return names && (await readSelectedLogs(logs, names, text.session, token))
+  const read = names && (await readSelectedLogs(logs, names, text.session, token))
+  return read && { ...read, ...policy, problems: [...read.problems, ...(problem === undefined ? [] : [problem])] }
 }
+
+const toUsageOptions = (text: OpenText, context: QueryContext, { snapshot, auditPolicy }: LogsWithPolicy) => ({
+  ...toQueryOptions(text, { ...context, snapshot }),
+  auditPolicy,
+})
 
 /** Lists the permissions of the user and groups in `params`, up to the display limit. `leftOut` counts the others. */
 function* answerPermissions(
   context: QueryContext,
   text: OpenText,
   params: unknown,
-  logs: ReadLogs | undefined,
+  logs: LogsWithPolicy | undefined,
 ): Task<PermissionsResult> {
   const who = readWhoParams(params)
   const options = toQueryOptions(text, context)
@@ -78,8 +89,8 @@ function* answerPermissions(
   // The rest of a log can show that a permission is needed.
   if (logs.problems.length > 0)
     return { ...result, usage: { period: 'Not read', sentences: logs.problems, unused: [], unknown: [] } }
-  const usage = yield* findUsage(logs.summary, context.snapshot, { ...options, who })
-  return { ...result, permissions: markUsedActions(permissions, usage), usage: toUsageReport(usage) }
+  const usage = yield* findUsage(logs.summary, logs.snapshot, { ...toUsageOptions(text, context, logs), who })
+  return { ...result, permissions: markUsedActions(permissions, usage), usage: toUsageReport(usage, logs.summary) }
 }
 
 function* findAdminPath(who: Who, snapshot: Snapshot, options: ExplainSettings): Task<PermissionsResult['adminPath']> {

@@ -12,10 +12,11 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { summarizeLogs } from '../../node/audit-log/read-log.ts'
 import {
-  formatLogPeriod,
   formatPruneTitle,
+  formatUsageHeading,
   formatUsageStatus,
   formatUsedPermission,
+  needsAuditPolicy,
   summarizeUsage,
 } from '../../output/usage.ts'
 import type { LogSummary } from '../../request/document/log-summary.ts'
@@ -67,12 +68,13 @@ const listSentences = (usage: Usage): string[] => [
   ...(usage.problem?.id === 'several-installations' ? ['Select one in the status bar.'] : []),
 ]
 
-export function toUsageReport(usage: Usage): UsageReport {
+export function toUsageReport(usage: Usage, summary: LogSummary): UsageReport {
   const withStatus = (wanted: PermissionUsage['status']) =>
     usage.permissions.filter(({ status }) => status === wanted).slice(0, DISPLAY_LIMITS.entries)
   const byReason = groupBy(usage.problem ? [] : withStatus('not known'), ({ reason = '' }) => reason)
   return {
-    period: formatLogPeriod(usage.log),
+    period: formatUsageHeading(usage),
+    ...(needsAuditPolicy(usage, summary) && { needsAuditPolicy: true }),
     sentences: listSentences(usage),
     unused: withStatus('unused').map(toPart),
     unknown: Array.from(byReason, ([text, permissions]) => ({

@@ -1,9 +1,10 @@
 import type { LogVolume } from '../../api/coverage.ts'
+import { stringifyIfPossible } from '../../request/document/envelope.ts'
 import { toLoggedEvent } from '../../request/document/event-key.ts'
-import { parseJsonObject, splitLog } from '../../request/document/split-log.ts'
 import type { JsonObject } from '../../request/model/value.ts'
 import { addBodySizes, type BodySizes, emptyBodySizes } from './body-sizes.ts'
-import { decodeLatin1, fromBytes, readKeyQuickly, toBytes } from './quick-key.ts'
+import { fromBytes, readKeyQuickly, toBytes } from './quick-key.ts'
+import { createPartFacts, type EventCounter, readLogPart } from './read-part.ts'
 
 /** Counts keyed by the JSON of a `LoggedEvent`. The key "" counts the records that are not valid audit events. */
 export type EventCounts = Map<string, LogVolume & { bodies?: BodySizes }>
@@ -13,23 +14,24 @@ export type EventCounts = Map<string, LogVolume & { bodies?: BodySizes }>
  * policy's resourceNames; all other names are counted together. Sizes are those of one compact line for each event, as
  * kube-apiserver writes it.
  */
-export function countEvents(part: Uint8Array, names: ReadonlySet<string>): EventCounts {
-  // Only the few result keys are decoded as UTF-8, at the end.
-  const text = decodeLatin1(part)
+export function countEvents(part: Uint8Array, names: ReadonlySet<string>, facts = createPartFacts()): EventCounts {
   const counts: EventCounts = new Map()
-  const addEvent = (start: number, end: number): boolean => {
-    const json = text.slice(start, end)
-    const eventKey = readKeyQuickly(json, names)
-    const event = eventKey === undefined ? readSlowly(json, names) : { eventKey, json }
-    if (event) addToCounts(counts, event.eventKey, event.json)
-    return event !== undefined
-  }
-  splitLog(text, {
-    readLine: addEvent,
-    visit({ type, start, end }) {
-      if (type === 'text' || !addEvent(start, end)) addToCounts(counts, '', text.slice(start, end))
+  const counter: EventCounter = {
+    addQuickly(json) {
+      const eventKey = readKeyQuickly(json, names)
+      if (eventKey !== undefined) addToCounts(counts, eventKey, json)
+      return eventKey !== undefined
     },
-  })
+    addEvent(event, json) {
+      const logged = toLoggedEvent(event, names)
+      if (logged)
+        addToCounts(counts, toBytes(JSON.stringify({ ...logged, actingAs: undefined })), toBytes(compact(event, json)))
+      return logged !== undefined
+    },
+    addUnread: text => addToCounts(counts, '', toBytes(text)),
+  }
+  readLogPart(part, counter, facts)
+  // Only the few result keys are decoded as UTF-8.
   return new Map(Array.from(counts, ([eventKey, count]) => [fromBytes(eventKey), count]))
 }
 
@@ -43,21 +45,6 @@ function addToCounts(counts: EventCounts, eventKey: string, json: string): void 
   addBodySizes(count.bodies, json)
 }
 
-/** Extracts an event's key with JSON.parse, and removes its indentation. Returns undefined for other JSON. */
-function readSlowly(json: string, names: ReadonlySet<string>): { eventKey: string; json: string } | undefined {
-  // An exception for each line of another kind of file would be slow.
-  const event = /"(?:Event|requestURI)"/.test(json) ? parseJsonObject(fromBytes(json)) : undefined
-  const logged = event && toLoggedEvent(event, names)
-  if (!event || !logged) return undefined
-  const eventKey = toBytes(JSON.stringify({ ...logged, actingAs: undefined }))
-  return { eventKey, json: /^\{(?:"\w+":)?\s/.test(json) ? compact(event, json) : json }
-}
-
-function compact(event: JsonObject, json: string): string {
-  try {
-    return toBytes(JSON.stringify(event))
-  } catch {
-    // Thousands of nested values overflow the stack.
-    return json
-  }
-}
+/** Returns an event's text without indentation. */
+const compact = (event: JsonObject, json = ''): string =>
+  json === '' || /^\{(?:"\w+":)?\s/.test(json) ? stringifyIfPossible(event) || json : json

@@ -1,9 +1,10 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { splitLog } from '../../request/document/split-log.ts'
 import { transcodeToUtf8 } from '../files/decode.ts'
+import { cutEnvelope } from './cut-envelope.ts'
 import { unzipped } from './gzip.ts'
 
-/** An incomplete record above this size is only scanned again when its size has doubled. */
+/** An incomplete record above this size is cut if it is an envelope. Otherwise it is scanned again when its size has doubled. */
 const LARGE_RECORD = 1_000_000
 
 /**
@@ -16,17 +17,16 @@ export async function* readLogParts(stream: AsyncIterable<Uint8Array>, partBytes
   let size = 0
   let nextCut = partBytes
   let failure: unknown
+  const cutPart = createPartCutter()
   try {
     for await (const chunk of transcodeToUtf8(unzipped(stream))) {
       chunks.push(chunk)
       size += chunk.length
       if (size <= nextCut) continue
-      const bytes = Buffer.concat(chunks)
-      const end = findLastRecordEnd(bytes)
-      // The rest is copied, so that the part can be transferred to a worker.
-      size = bytes.length - end
-      chunks = size > valueBytes ? [] : [Buffer.from(bytes.subarray(end))]
-      if (end > 0) yield bytes.subarray(0, end)
+      const { piece, rest } = cutPart(Buffer.concat(chunks))
+      size = rest.length
+      chunks = size > valueBytes ? [] : [rest]
+      if (piece.length > 0) yield piece
       if (size > valueBytes) throw new Error(`a line or JSON value is larger than ${valueBytes / 1_000_000} MB`)
       nextCut = Math.max(partBytes, size > LARGE_RECORD ? Math.min(2 * size, valueBytes) : 0)
     }
@@ -35,6 +35,19 @@ export async function* readLogParts(stream: AsyncIterable<Uint8Array>, partBytes
   }
   if (chunks.some(({ length }) => length > 0)) yield Buffer.concat(chunks)
   if (failure) throw failure
+}
+
+/** Returns a function that cuts off the complete records. The rest is a copy, so that the piece can be transferred to a worker. */
+function createPartCutter(): (bytes: Buffer) => { piece: Buffer; rest: Buffer } {
+  let isInEnvelope = false
+  return bytes => {
+    // Within an envelope, the search for the last record's end would only repeat the scan.
+    let cut = isInEnvelope ? cutEnvelope(bytes, LARGE_RECORD / 2) : undefined
+    const end = cut ? 0 : findLastRecordEnd(bytes)
+    if (end === 0 && !isInEnvelope && bytes.length > LARGE_RECORD) cut = cutEnvelope(bytes, LARGE_RECORD / 2)
+    isInEnvelope = cut !== undefined
+    return cut ?? { piece: bytes.subarray(0, end), rest: Buffer.from(bytes.subarray(end)) }
+  }
 }
 
 /** Only the end of most logs has to be scanned. */

@@ -6,9 +6,6 @@ export const fromBytes = (text: string): string => Buffer.from(text, 'latin1').t
 
 export const toBytes = (text: string): string => Buffer.from(text).toString('latin1')
 
-export const decodeLatin1 = (part: Uint8Array): string =>
-  Buffer.from(part.buffer, part.byteOffset, part.length).toString('latin1')
-
 const BEGINNING = '{"kind":"Event","apiVersion":"audit.k8s.io/'
 const TEXT = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`
 /** Without escapes, so that the text is also the value. */

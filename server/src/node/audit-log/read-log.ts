@@ -7,10 +7,18 @@ import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import type { LogCoverage } from '../../api/coverage.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
-import { createLogSummary, type LogSummary, mergeLogSummary } from '../../request/document/log-summary.ts'
+import { mergeExportFacts } from '../../request/document/log-services.ts'
+import {
+  addLogFile,
+  createLogSummary,
+  type LogSpan,
+  type LogSummary,
+  mergeLogSummary,
+} from '../../request/document/log-summary.ts'
 import { describeSystemError } from '../files/read-file.ts'
 import type { Counters } from './audit-log-worker.ts'
 import { readLogParts } from './log-parts.ts'
+import { createPartFacts, type PartFacts } from './read-part.ts'
 import { createLogTally } from './tally.ts'
 
 /** Bytes that a worker gets at once. */
@@ -19,6 +27,8 @@ const PART = 4_000_000
 export interface LogReader {
   /** The built audit-log-worker.ts. */
   worker: string | URL
+  /** The files in a folder and its subfolders. Returns undefined for anything else, and throws if it cannot be listed. */
+  listFolder(name: string): string[] | undefined
   /** The content of a file. It can be compressed. */
   open(file: string): AsyncIterable<Uint8Array>
   /** Gets a sentence about each file that cannot be read to its end. */
@@ -26,55 +36,93 @@ export interface LogReader {
   isCanceled?(): boolean
 }
 
-/** Sums up logs by the rules of a policy. */
+/** A file, with what its parts have shown so far. */
+interface LogFile extends LogSpan, PartFacts {
+  name: string
+  /** The user has only named its folder, which can also have the logs of other programs. */
+  isInFolder: boolean
+}
+
+/** Sums up logs by the rules of a policy. `paths` are files or folders. */
 export async function computeLogCoverage(
   policy: AcceptedPolicy,
-  files: readonly string[],
+  paths: readonly string[],
   reader: LogReader,
 ): Promise<LogCoverage> {
   const tally = createLogTally(policy)
-  await countOnAllCores(partsOf(files, reader), reader, { counter: 'coverage', names: new Set(tally.names) }, tally.add)
-  return tally.result()
+  const files = listLogFiles(paths, reader)
+  await countOnAllCores(files, reader, { counter: 'coverage', names: new Set(tally.names) }, tally.add)
+  return { ...tally.result(), ...(files.some(({ isFromGke }) => isFromGke) && { areSizesUnknown: true }) }
 }
 
 /** Counts the requests of logs by what roles can distinguish. `names` are the resourceNames in the files. */
 export async function summarizeLogs(
-  files: readonly string[],
+  paths: readonly string[],
   names: ReadonlySet<string>,
   reader: LogReader,
 ): Promise<LogSummary> {
   const summary = createLogSummary()
-  // Such a file may be a log in another format, whose events show that a permission is needed.
-  const onForeignFile = (file: string) => reader.fail(`${file} ${NO_EVENTS}`)
-  await countOnAllCores(partsOf(files, reader, onForeignFile), reader, { counter: 'usage', names }, part =>
-    mergeLogSummary(summary, part),
-  )
+  const files = listLogFiles(paths, reader)
+  await countOnAllCores(files, reader, { counter: 'usage', names }, (part, file) => {
+    mergeLogSummary(summary, part)
+    file.first = Math.min(file.first, part.first)
+    file.last = Math.max(file.last, part.last)
+  })
+  for (const file of files) {
+    addLogFile(summary, file, file)
+    // Such a file may be a log in another format, whose events show that a permission is needed.
+    if (!file.hasEvents && isUnexplained(file, file)) reader.fail(`${file.name} ${NO_EVENTS}`)
+  }
   return summary
 }
 
 export const NO_EVENTS =
-  'has no audit events. It must have the JSON events of kube-apiserver, and can only be compressed with gzip.'
+  'has no audit events. It must have them as JSON, from kube-apiserver or a log service, and can only be compressed with gzip.'
 
-/** Calls `onForeignFile` for a file that has content, but no event. */
-async function* partsOf(
-  files: readonly string[],
-  { open, fail, isCanceled }: LogReader,
-  onForeignFile?: (file: string) => void,
-): AsyncGenerator<Uint8Array> {
-  for (const file of new Set(files)) {
+const isUnexplained = ({ hasUnknownFormat, hasOtherText }: PartFacts, { isInFolder }: LogFile): boolean =>
+  hasUnknownFormat || (hasOtherText && !isInFolder)
+
+function listLogFiles(paths: readonly string[], { listFolder, fail }: LogReader): LogFile[] {
+  const files = new Map<string, LogFile>()
+  for (const path of paths) {
     try {
-      let hasEvents: boolean | undefined
-      for await (const part of readLogParts(open(file), PART)) {
-        if (isCanceled?.()) return
-        if (part.length > 0)
-          hasEvents ||= Buffer.from(part.buffer, part.byteOffset, part.length).includes('"requestURI')
-        yield part
-      }
-      if (hasEvents === false) onForeignFile?.(file)
+      const namesInFolder = listFolder(path)
+      for (const name of namesInFolder ?? [path])
+        files.set(name, {
+          name,
+          isInFolder: namesInFolder !== undefined,
+          first: Infinity,
+          last: -Infinity,
+          ...createPartFacts(),
+        })
     } catch (error) {
-      fail(`${file} cannot be read completely: ${describeSystemError(error)}.`)
+      fail(`${path} cannot be read completely: ${describeSystemError(error)}.`)
     }
   }
+  return [...files.values()]
+}
+
+async function* partsOf(
+  files: readonly LogFile[],
+  { open, fail, isCanceled }: LogReader,
+): AsyncGenerator<{ file: LogFile; part: Uint8Array }> {
+  for (const file of files) {
+    try {
+      for await (const part of readLogParts(open(file.name), PART)) {
+        if (isCanceled?.()) return
+        yield { file, part }
+      }
+    } catch (error) {
+      fail(`${file.name} cannot be read completely: ${describeSystemError(error)}.`)
+    }
+  }
+}
+
+function addPartFacts(file: LogFile, facts: PartFacts): void {
+  mergeExportFacts(file, facts)
+  file.hasEvents ||= facts.hasEvents
+  file.hasUnknownFormat ||= facts.hasUnknownFormat
+  file.hasOtherText ||= facts.hasOtherText
 }
 
 /**
@@ -82,18 +130,20 @@ async function* partsOf(
  * chunk is counted once.
  */
 async function countOnAllCores<Counter extends keyof Counters>(
-  parts: AsyncIterable<Uint8Array>,
+  files: readonly LogFile[],
   reader: LogReader,
   workerData: { counter: Counter; names: ReadonlySet<string> },
-  add: (counts: ReturnType<Counters[Counter]>) => void,
+  add: (counts: ReturnType<Counters[Counter]>, file: LogFile) => void,
 ): Promise<void> {
+  const parts = partsOf(files, reader)
   const work = async (): Promise<void> => {
     const worker = new Worker(reader.worker, { workerData })
-    for await (const part of parts) {
+    for await (const { file, part } of parts) {
       // Small buffers can share a pool, and are copied. The larger ones own their memory, which is transferred.
       worker.postMessage(part, part.length > Buffer.poolSize ? [part.buffer as ArrayBuffer] : [])
-      const [counts] = await once(worker, 'message')
-      add(counts)
+      const [{ counts, facts }] = await once(worker, 'message')
+      addPartFacts(file, facts)
+      if (facts.hasEvents || isUnexplained(facts, file)) add(counts, file)
     }
     await worker.terminate()
   }

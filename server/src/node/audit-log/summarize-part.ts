@@ -1,3 +1,4 @@
+import { REASON_ANNOTATION } from '../../request/document/authorizer-reason.ts'
 import {
   addEventKey,
   addParsedEvent,
@@ -5,33 +6,24 @@ import {
   createLogSummary,
   type LogSummary,
   mergeLogSummary,
-  REASON_ANNOTATION,
 } from '../../request/document/log-summary.ts'
-import { parseJsonObject, splitLog } from '../../request/document/split-log.ts'
-import { decodeLatin1, fromBytes, readKeyQuickly } from './quick-key.ts'
+import { fromBytes, readKeyQuickly } from './quick-key.ts'
+import { type EventCounter, type PartFacts, readLogPart } from './read-part.ts'
 
 const TIMESTAMP = '"stageTimestamp":"'
 const REASON = `"${REASON_ANNOTATION}":`
 const TEXT = /"[^"\\]*(?:\\.[^"\\]*)*"/y
 
 /** Summarizes a part of a log. `names` are the resourceNames of the roles and audit policies. */
-export function summarizeLogPart(part: Uint8Array, names: ReadonlySet<string>): LogSummary {
-  const text = decodeLatin1(part)
+export function summarizeLogPart(part: Uint8Array, names: ReadonlySet<string>, facts: PartFacts): LogSummary {
   const summary = createLogSummary()
   const inLatin1 = createLogSummary()
-  const addEvent = (start: number, end: number): boolean => {
-    const json = text.slice(start, end)
-    if (addQuickly(inLatin1, json, names)) return true
-    // An exception for each line of another kind of file would be slow.
-    const event = /"(?:Event|requestURI)"/.test(json) ? parseJsonObject(fromBytes(json)) : undefined
-    return event !== undefined && addParsedEvent(summary, event, names)
+  const counter: EventCounter = {
+    addQuickly: json => addQuickly(inLatin1, json, names),
+    addEvent: event => addParsedEvent(summary, event, names),
+    addUnread: text => addUnreadRecord(summary, text),
   }
-  splitLog(text, {
-    readLine: addEvent,
-    visit({ type, start, end }) {
-      if (type === 'text' || !addEvent(start, end)) addUnreadRecord(summary, fromBytes(text.slice(start, end)))
-    },
-  })
+  readLogPart(part, counter, facts)
   const counts = new Map(Array.from(inLatin1.counts, ([key, count]) => [fromBytes(key), count]))
   mergeLogSummary(summary, { ...inLatin1, counts })
   return summary

@@ -91,6 +91,8 @@ function notesOnEvents({
       `No event matches ${unusedRules.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(unusedRules)}.`,
     totals.areSourcesEstimated === true &&
       'The log has so many different events that the sizes of sources are lower bounds.',
+    totals.areSizesUnknown === true &&
+      'The real sizes are not known, because GKE converts its events. These sizes only count the fields that Whichrule reads.',
     'Requests and stages that were not logged at that time are unknown.',
   ].filter(note => note !== false)
 }

@@ -66,7 +66,7 @@ export function readFileStart(path: string, length: number): Buffer {
 
 /** Reads a stream to its end, with a limit. `countBytes` gets the size of each part, and can throw to stop. */
 export async function readStream(
-  stream: AsyncIterable<Buffer | string>,
+  stream: AsyncIterable<Uint8Array | string>,
   limit: number,
   countBytes?: (bytes: number) => void,
 ): Promise<Buffer> {

@@ -13,6 +13,9 @@ import {
   readTextListField,
   readTextMapField,
 } from '../model/value.ts'
+import { DECISION_ANNOTATION } from './authorizer-reason.ts'
+
+export const AUDIT_EVENT_HEADER = { kind: 'Event', apiVersion: 'audit.k8s.io/v1' } as const
 
 /** The items of an EventList have no apiVersion and kind, so they are recognized by their fields. */
 export const isAuditEvent = (json: JsonObject): boolean =>
@@ -43,7 +46,7 @@ export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
 
 /** Checks whether the authorizer denied the request. */
 export const isForbidden = (event: JsonObject): boolean =>
-  readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
+  readTextField(readObjectField(event, 'annotations'), DECISION_ANNOTATION) === 'forbid'
 
 /** Checks that the response code is neither 401 nor 403. False for stage RequestReceived, which has no code yet. */
 export function hasPassed(event: JsonObject): boolean {

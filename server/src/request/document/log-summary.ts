@@ -3,10 +3,13 @@
 import type { ApiRequest } from '../../api/request.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { userOfAccount } from '../../kubernetes/identities.ts'
-import { isRequestMapping, type JsonObject, readObjectField, readTextField } from '../model/value.ts'
+import { isRequestMapping, type JsonObject, readTextField } from '../model/value.ts'
+import { readAuthorizerReason } from './authorizer-reason.ts'
+import { type EventVisitor, noteDamagedRecord, stringifyIfPossible, visitAuditEvents } from './envelope.ts'
 import { type LoggedEvent, toListedName, toLoggedEvent } from './event-key.ts'
+import { createExportFacts, type ExportFacts, isOfLogService, isPartialExport } from './log-services.ts'
 import { readAccessReviewRequest } from './reviews.ts'
-import { listLogRecords, parseJsonObject } from './split-log.ts'
+import { listLogRecords, parseJsonValue } from './split-log.ts'
 
 /** Its JSON is a key of `LogSummary.counts`. */
 export interface SummarizedEvent extends LoggedEvent, Pick<ApiRequest, 'actingAs'> {
@@ -22,7 +25,7 @@ export interface LogSpan {
   last: number
 }
 
-export interface LogSummary {
+export interface LogSummary extends Omit<ExportFacts, 'missingResults'> {
   counts: Map<string, number>
   /** In milliseconds since 1970. Without an event that has a time, `first` is greater than `last`. */
   first: number
@@ -34,15 +37,7 @@ export interface LogSummary {
   isCut: boolean
   /** The period of each file that has events with a time. */
   spans: LogSpan[]
-  /** A log service says that its query has further results. */
-  isPartialExport: boolean
-  /** The names that a log service gives to the clusters of the events. */
-  clusters: Set<string>
-  /** It has entries of Cloud Logging, which lack the groups, and whose audit policy is not published. */
-  isFromGke: boolean
 }
-
-export const REASON_ANNOTATION = 'authorization.k8s.io/reason'
 
 export const createLogSummary = (): LogSummary => ({
   counts: new Map(),
@@ -75,7 +70,7 @@ export function addEventKey(summary: LogSummary, key: string, timestamp: string)
 export function addParsedEvent(summary: LogSummary, json: JsonObject, names: ReadonlySet<string>): boolean {
   const event = toLoggedEvent(json, names)
   if (!event) return false
-  const reason = readTextField(readObjectField(json, 'annotations'), REASON_ANNOTATION)
+  const reason = readAuthorizerReason(json)
   const body = event.request.resource?.endsWith('subjectaccessreviews') ? json.requestObject : undefined
   const review = isRequestMapping(body) ? readAccessReviewRequest(body) : undefined
   const summarized: SummarizedEvent = {
@@ -90,14 +85,16 @@ export function addParsedEvent(summary: LogSummary, json: JsonObject, names: Rea
 
 export function addUnreadRecord(summary: LogSummary, text: string): void {
   summary.unread++
-  for (const [, user = ''] of text.matchAll(/"username\\?": ?\\?"([^"\\]+)\\?"/g)) summary.damagedUsers.add(user)
+  for (const [, user = ''] of text.matchAll(/"(?:username|principalEmail)\\*": ?\\*"([^"\\]+)\\*"/g))
+    summary.damagedUsers.add(user)
   // A line that is cut at its start still ends with the authorizer's reason.
   for (const [, kind, name = '', namespace = ''] of text.matchAll(
-    / to (User|ServiceAccount) \\"([^"\\/]+)\/?([^"\\]*)/g,
+    / to (User|ServiceAccount) \\+"([^"\\/]+)\/?([^"\\]*)/g,
   ))
     summary.damagedUsers.add(kind === 'User' ? name : userOfAccount(namespace, name))
 }
 
+/** Adds the events and the unread records of a part. `addLogFile` adds what is only known of a whole file. */
 export function mergeLogSummary(summary: LogSummary, part: LogSummary): void {
   for (const [key, count] of part.counts) addCount(summary, key, count)
   for (const user of part.damagedUsers) summary.damagedUsers.add(user)
@@ -105,23 +102,36 @@ export function mergeLogSummary(summary: LogSummary, part: LogSummary): void {
   summary.last = Math.max(summary.last, part.last)
   summary.unread += part.unread
   summary.isCut ||= part.isCut
-  summary.isPartialExport ||= part.isPartialExport
-  summary.isFromGke ||= part.isFromGke
-  for (const cluster of part.clusters) summary.clusters.add(cluster)
 }
 
-/** Each item is a parsed event, or a text with whole events. */
+export function addLogFile(summary: LogSummary, { first, last }: LogSpan, facts: ExportFacts): void {
+  if (first <= last) summary.spans.push({ first, last })
+  summary.isPartialExport ||= isPartialExport(facts)
+  summary.isFromGke ||= facts.isFromGke
+  for (const cluster of facts.clusters) summary.clusters.add(cluster)
+}
+
+/** Each item is a parsed event or envelope, or a text with whole ones. All items together count as one file. */
 export function summarizeEvents(items: Iterable<unknown>, names: ReadonlySet<string>): LogSummary {
   const summary = createLogSummary()
-  const add = (json: unknown, text: string) => {
-    if (!isRequestMapping(json) || !addParsedEvent(summary, json, names)) addUnreadRecord(summary, text)
+  const visitor: EventVisitor = {
+    facts: createExportFacts(),
+    visitEvent: event => addParsedEvent(summary, event, names) || addUnreadRecord(summary, stringifyIfPossible(event)),
+    visitDamaged: text => addUnreadRecord(summary, text),
+  }
+  const add = (value: unknown, text: string) => {
+    if (visitAuditEvents(value, visitor) || (isRequestMapping(value) && isOfLogService(value))) return
+    addUnreadRecord(summary, text)
+    noteDamagedRecord(visitor.facts, text)
   }
   for (const item of items) {
+    const value = typeof item === 'string' ? parseJsonValue(item) : item
     if (typeof item !== 'string') add(item, '')
-    else if (!addParsedEvent(summary, parseJsonObject(item) ?? {}, names))
+    else if (isRequestMapping(value)) add(value, item)
+    else
       for (const text of listLogRecords(item).map(({ start, end }) => item.slice(start, end)))
-        add(parseJsonObject(text), text)
+        add(parseJsonValue(text), text)
   }
-  const { first, last } = summary
-  return { ...summary, spans: first <= last ? [{ first, last }] : [] }
+  addLogFile(summary, summary, visitor.facts)
+  return summary
 }

@@ -36,7 +36,9 @@ export function readLoggedRequest(event: JsonObject, verb = readTextField(event,
   const request = requestToAnswerForEvent(event)
   if ('misread' in request) return request
   const impliedCreate = verb !== readTextField(event, 'verb') && { verb, isNameAuthorized: true, sentAs: request }
-  return { ...request, ...impliedCreate, isPasted: true }
+  // This is not a field of kube-apiserver's events, but of those that were converted from entries of GKE.
+  const unknownGroups = event.hasUnknownGroups === true && { hasUnknownGroups: true }
+  return { ...request, ...impliedCreate, ...unknownGroups, isPasted: true }
 }
 
 /** Returns the name of the user that authorization evaluates, which can be an impersonated user. */

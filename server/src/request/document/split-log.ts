@@ -1,15 +1,15 @@
 /**
- * Splits a log into JSON objects and other text. The objects can be indented, share a line, or be the items of an array
- * or a list. Brackets and commas between them count as separators, so any record's end is a valid place to start.
+ * Splits a log into JSON objects and other text. The objects can be indented, share a line, or be the items of an
+ * array. Brackets and commas between them count as separators, so any record's end is a valid place to start.
  */
 
 import { once } from '../../base/memoize.ts'
 import { isRequestMapping, type JsonObject } from '../model/value.ts'
-import { endOfMatch, type JsonScan, scanJsonObject } from './scan-json.ts'
+import { endOfMatch, endOfString, type JsonScan, scanJsonObject } from './scan-json.ts'
 
 interface LogRecord {
-  /** "text" is a line that is not JSON, or a damaged object. */
-  type: 'object' | 'text'
+  /** "text" is a line that is not JSON, or a damaged object. "string" is a JSON string that has an object. */
+  type: 'object' | 'string' | 'text'
   start: number
   end: number
 }
@@ -56,11 +56,9 @@ export function splitLog(text: string, { visit, readLine, hasMore = false }: Log
   return at
 }
 
-/** What follows the "]" of a list's items, unlike that of an array. */
-const REST_OF_LIST = /\]\s*(?:\}|,\s*")/y
 /** A line such as "[INFO] started" is not an array. */
-const ARRAY_START = /\[\s*(?=[{[\]]|$)/y
-const UNDECIDED_BRACKET = /[[\]][\s,]*$/y
+const ARRAY_START = /\[\s*(?=[{[\]]|"\{|$)/y
+const UNDECIDED_BRACKET = /[[\]][\s,]*"?$/y
 
 interface Reader {
   hasMore: boolean
@@ -70,35 +68,41 @@ interface Reader {
 
 function readStep(text: string, start: number, { hasMore, scanObject, readText }: Reader): Step {
   const char = text[start]
-  if (char === '{' || endOfMatch(REST_OF_LIST, text, start) >= 0) {
-    const scan = scanObject(start, () => true)
-    if (!('end' in scan)) return scan.type === 'incomplete' && hasMore ? undefined : readText(start)
-    const isObject = char === '{' && scan.type === 'complete'
-    return { ...(isObject && { record: { type: 'object', start, end: scan.end } }), next: scan.end }
+  if (char === '{') {
+    const scan = scanObject(start)
+    if (scan.type === 'complete') return { record: { type: 'object', start, end: scan.end }, next: scan.end }
+    return scan.type === 'incomplete' && hasMore ? undefined : readText(start)
   }
+  const end = text.startsWith('"{', start) ? endOfString(text, start) : -1
+  if (end === text.length && hasMore) return undefined
+  if (end > 0 && text[end - 1] === '"') return { record: { type: 'string', start, end }, next: end }
   if (hasMore && endOfMatch(UNDECIDED_BRACKET, text, start) >= 0) return undefined
   if (char === ']') return { next: start + 1 }
   const next = endOfMatch(char === '[' ? ARRAY_START : SEPARATORS, text, start)
   return next < 0 ? readText(start) : { next }
 }
 
-type Scanner = (start: number, stopsAtItems: (head: string) => boolean) => JsonScan
+type Scanner = (start: number) => JsonScan
 
 /** Remembers the brackets that a failed scan left open, because scanning from each of them would take quadratic time. */
 function createScanner(text: string): Scanner {
   const getUnclosed = once(() => new Uint8Array(text.length))
-  return (start, stopsAtItems) => {
+  return start => {
     const unclosed = getUnclosed()
     if (unclosed[start]) return { type: 'damaged', open: [] }
-    const scan = scanJsonObject(text, start, stopsAtItems)
+    const scan = scanJsonObject(text, start)
     for (const offset of 'open' in scan ? scan.open : []) unclosed[offset] = 1
     return scan
   }
 }
 
+/** Whether a text has a key of an audit event, of a row of AKSAudit or of an entry of GKE, also inside a JSON string. */
+export const mentionsAuditEvent = (text: string): boolean =>
+  /"(?:auditID|requestURI|AuditId|protoPayload)\\*"/.test(text)
+
 /** Only audit events and flows are taken out of other text. Any other object belongs to its message, or is a body. */
 const isLogged = (json: string): boolean =>
-  /"(?:auditID"|EventList"|audit\.k8s\.io\/)/.test(json) ||
+  /"(?:(?:auditID|AuditId|protoPayload)\\*"|EventList"|audit\.k8s\.io\/)/.test(json) ||
   (json.includes('"verdict"') && json.includes('"destination"'))
 
 const INDENTED_START = /\{\r?\n/y
@@ -114,7 +118,7 @@ function createTextReader(text: string, hasMore: boolean, scanObject: Scanner): 
   return start => {
     const end = endOfMatch(INDENTED_START, text, start) < 0 ? findLineEnd(start) : findBlockEnd(start)
     for (let at = text[start] === '#' ? end : findObject(start + 1); at < end;) {
-      const scan = scanObject(at, isLogged)
+      const scan = scanObject(at)
       if (scan.type === 'incomplete' && hasMore) return undefined
       if ('end' in scan && isLogged(text.slice(at, scan.end))) return endTextAtObject(text, start, at)
       at = findObject('end' in scan ? scan.end : at + 1)
@@ -145,14 +149,19 @@ function createFinder(text: string, pattern: RegExp): (from: number) => number {
   }
 }
 
-/** Returns undefined for invalid JSON, and for other values than objects. */
-export function parseJsonObject(json: string): JsonObject | undefined {
+/** Returns undefined for invalid JSON. */
+export function parseJsonValue(json: string): unknown {
   try {
-    const value: unknown = JSON.parse(json)
-    return isRequestMapping(value) ? value : undefined
+    return JSON.parse(json)
   } catch {
     return undefined
   }
+}
+
+/** Returns undefined for invalid JSON, and for other values than objects. */
+export function parseJsonObject(json: string): JsonObject | undefined {
+  const value = parseJsonValue(json)
+  return isRequestMapping(value) ? value : undefined
 }
 
 /** Lists the records of a complete text. */

@@ -1,5 +1,6 @@
 /** The audit policies of managed clusters, which are in no file of their users. */
 
+import type { SourceText } from '../../../api/text.ts'
 import { memoize } from '../../../base/memoize.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { listSourceDocuments } from '../../../objects/source-documents.ts'
@@ -14,6 +15,7 @@ const POLICIES = new Map<string, { cloud: string; month: string; rules: readonly
 interface PublishedPolicy {
   /** Its `uri` is the policy's name, and not that of a file. */
   object: KubernetesObject
+  source: SourceText
   /** "the audit policy that AKS published in August 2026" */
   title: string
 }
@@ -26,7 +28,8 @@ const buildPolicy = memoize((name: string): PublishedPolicy | undefined => {
   const { cloud, month, rules = [] } = POLICIES.get(name) ?? {}
   const items = rules.map(rule => `  - ${JSON.stringify(rule)}\n`)
   const text = `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n${items.join('')}`
-  const [source] = listSourceDocuments([{ uri: name, text }])
-  const object = source && documentAsObject(name, source.document)
-  return object && { object, title: `the audit policy that ${cloud} published in ${month}` }
+  const source = { uri: name, text }
+  const [first] = listSourceDocuments([source])
+  const object = first && documentAsObject(name, first.document)
+  return object && { object, source, title: `the audit policy that ${cloud} published in ${month}` }
 })

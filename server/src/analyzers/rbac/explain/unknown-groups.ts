@@ -39,7 +39,10 @@ export function explainWithUnknownGroups(
     ...answer,
     reason() {
       const { text, notes = [] } = answerAsMember.reason()
-      return { text: `The error does not say ${reason}`, notes: [`In ${quoteIfNeeded(firstGroup)}: ${text}`, ...notes] }
+      return {
+        text: `The ${request.wasAllowed ? 'log' : 'error'} does not say ${reason}`,
+        notes: [`In ${quoteIfNeeded(firstGroup)}: ${text}`, ...notes],
+      }
     },
     outcome: { ...answer.outcome, allowed: 'depends', dependsOn: [reason, ...answer.outcome.dependsOn] },
   }
