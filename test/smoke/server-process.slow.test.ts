@@ -179,6 +179,29 @@ test('The server marks the unused permissions of a user, and returns the edit th
   )
 })
 
+test('The server reads a folder of exports, with an audit policy that is outside of the workspace', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'whichrule-server-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const read = (name: string) =>
+    readFileSync(new URL(`../../examples/unused-permissions/${name}`, import.meta.url), 'utf8')
+  const events = read('audit.log')
+    .trim()
+    .split('\n')
+    .map(message => ({ message }))
+  writeFileSync(join(folder, 'export.json'), JSON.stringify({ events }))
+  writeFileSync(join(folder, 'policy.yaml'), read('audit-policy.yaml'))
+  const { connection } = start([SERVER, '--stdio'])
+  await initialize(connection)
+  await connection.sendNotification('textDocument/didOpen', { textDocument: { ...POLICY, text: read('access.yaml') } })
+  const toUri = (name: string) => ({ uri: pathToFileURL(join(folder, name)).href })
+  const params = { textDocument: { uri: POLICY.uri }, user: 'shop/web', logs: { files: [toUri('')], selectedAt: 0 } }
+  const ask = async (auditPolicy?: object) =>
+    (await connection.sendRequest<PermissionsResult>('whichrule/permissions', { ...params, auditPolicy })).usage
+  assert.equal((await ask())?.needsAuditPolicy, true)
+  assert.equal((await ask(toUri('policy.yaml')))?.unused.length, 1)
+  assert.match(String((await ask(toUri('gone.yaml')))?.sentences), /gone\.yaml cannot be read: no such file/)
+})
+
 for (const [name, bytes] of Object.entries({
   'that are no JSON': 'Content-Length: 7\r\n\r\n{"a": b',
   'that are no message': 'Content-Length: 2\r\n\r\n[]',

@@ -13,6 +13,7 @@ import { DOWNLOAD } from '../download/texts.ts'
 import type { EditPreview } from '../edits/preview.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server/server.ts'
+import { chooseAuditPolicy } from './choose-audit-policy.ts'
 import { renderPermissionsPage } from './page.ts'
 import { USAGE_COMMANDS } from './usage.ts'
 import { parseUserAndGroups } from './who.ts'
@@ -21,14 +22,18 @@ interface PermissionsQuestion {
   uri: string
   who: Who
   logs?: PermissionsParams['logs']
+  auditPolicy?: PermissionsParams['auditPolicy']
   /** The edit that removes the unused permissions. */
   offer?: AllowResult | undefined
 }
 
-const toParams = ({ uri, who, logs }: PermissionsQuestion): PermissionsParams => ({
+type PageActions = Record<string, (question: PermissionsQuestion) => Promise<unknown>>
+
+const toParams = ({ uri, who, logs, auditPolicy }: PermissionsQuestion): PermissionsParams => ({
   textDocument: { uri },
   ...who,
   logs,
+  auditPolicy,
 })
 
 const titleOf = ({ user, groups = [] }: Who): string =>
@@ -71,32 +76,48 @@ export function registerPermissionCommands(
   )
 }
 
+/** The buttons that select the logs and their audit policy. */
+function createLogActions(server: Server, show: (question: PermissionsQuestion) => Promise<void>): PageActions {
+  // The server keeps the result, so the page's own request is quick, and no keystroke cancels the reading.
+  const readAndShow = async (question: PermissionsQuestion) => {
+    const result = await showProgress(ProgressLocation.Notification, l10n.t('Reading audit logs'), async token => {
+      const answer = await server.ask<PermissionsResult | null>('whichrule/permissions', toParams(question), token)
+      return token.isCancellationRequested ? undefined : answer
+    })
+    if (result) await show(question)
+    return result?.usage
+  }
+  const selectPolicy = async (question: PermissionsQuestion) => {
+    const choice = await chooseAuditPolicy()
+    if (choice) await readAndShow({ ...question, ...choice, offer: undefined })
+  }
+  const selectLogs = async (previous: PermissionsQuestion, canSelectFolders: boolean) => {
+    const kinds = { canSelectFolders, canSelectFiles: !canSelectFolders }
+    const files = await window.showOpenDialog({ ...kinds, canSelectMany: true, title: l10n.t('Select audit logs') })
+    if (!files) return
+    const logs = { files: files.map(file => ({ uri: file.toString() })), selectedAt: Date.now() }
+    const question = { ...previous, logs, offer: undefined }
+    if ((await readAndShow(question))?.needsAuditPolicy) await selectPolicy(question)
+  }
+  return {
+    [USAGE_COMMANDS.selectLogs]: question => selectLogs(question, false),
+    [USAGE_COMMANDS.selectFolder]: question => selectLogs(question, true),
+    [USAGE_COMMANDS.selectPolicy]: selectPolicy,
+  }
+}
+
 /** The buttons of the page's part about audit logs, by their commands. */
 function createUsageActions(
   server: Server,
   preview: EditPreview,
   show: (question: PermissionsQuestion) => Promise<void>,
-): Record<string, (question: PermissionsQuestion) => Promise<unknown>> {
+): PageActions {
   const dropOffer = async (question: PermissionsQuestion) => {
     await preview.close()
     await show({ ...question, offer: undefined })
   }
   return {
-    async [USAGE_COMMANDS.selectLogs]({ uri, who }) {
-      const files = await window.showOpenDialog({ canSelectMany: true, title: l10n.t('Select audit logs') })
-      if (!files) return
-      const question = {
-        uri,
-        who,
-        logs: { files: files.map(file => ({ uri: file.toString() })), selectedAt: Date.now() },
-      }
-      // The server keeps the result, so the page's own request is quick, and no keystroke cancels the reading.
-      const isRead = await showProgress(ProgressLocation.Notification, l10n.t('Reading audit logs'), async token => {
-        await server.ask('whichrule/permissions', toParams(question), token)
-        return !token.isCancellationRequested
-      })
-      if (isRead) await show(question)
-    },
+    ...createLogActions(server, show),
     async [USAGE_COMMANDS.prune](question) {
       const offer = await showProgress(ProgressLocation.Window, l10n.t('Looking for an edit'), token =>
         server.ask<AllowResult | null>('whichrule/prune', toParams(question), token),

@@ -46,7 +46,7 @@ export function renderPermissionsPage(
       : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${escapeXml(formatSource(notes))}.</p>`,
     ...(usage ? [renderUsage(usage, offer)] : []),
     ...(canReadLogs && !usage && actions.length > 0
-      ? [`<p>${selectLogsHtml('Find Unused in Audit Logs...')}</p>`]
+      ? [`<p class="buttons">${selectLogsHtml('Find Unused in Audit Logs...')}</p>`]
       : []),
     ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
     ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeXml(danger)}.</span></p>`),
