@@ -62,6 +62,8 @@ metadata: { name: worker }
 rules: [{ apiGroups: [""], resources: [pods, services, configmaps, secrets], verbs: ["*"] }]
 `
 
+const ACCESS_WITH_ROLE = `${ROLE}---\n${ACCESS.replace('name: view }', 'name: worker }')}`
+
 /** About the bytes of an event of `writeAuditLog`. */
 const EVENT_BYTES = 850
 
@@ -73,7 +75,7 @@ export function usageFigures(): MemoryFigures[] {
     measureWithMemory(title, [COMMAND, 'permissions', '--log', log, access, policy])
   try {
     writeFileSync(policy, METADATA_POLICY)
-    writeFileSync(access, `${ROLE}---\n${ACCESS.replace('name: view }', 'name: worker }')}`)
+    writeFileSync(access, ACCESS_WITH_ROLE)
     writeAuditLog(log, 200_000 * EVENT_BYTES)
     const ofFifth = measureUsage('whichrule permissions --log, a fifth of the events')
     writeAuditLog(log, 1_000_000 * EVENT_BYTES)
@@ -81,6 +83,27 @@ export function usageFigures(): MemoryFigures[] {
       measureWithMemory('whichrule coverage --log', [COMMAND, 'coverage', policy, '--log', log]),
       measureUsage('whichrule permissions --log'),
       ofFifth,
+    ]
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/** Measures `permissions --log` on a million raw events, on the same in CloudWatch's envelope, and on a fifth of these. */
+export function envelopeFigures(): MemoryFigures[] {
+  const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
+  const [log, policy, access] = [join(folder, 'audit.log'), join(folder, 'policy.yaml'), join(folder, 'access.yaml')]
+  const measureLog = (title: string, events: number, write: typeof writeAuditLog) => {
+    write(log, events * EVENT_BYTES)
+    return measureWithMemory(title, [COMMAND, 'permissions', '--log', log, access, policy])
+  }
+  try {
+    writeFileSync(policy, METADATA_POLICY)
+    writeFileSync(access, ACCESS_WITH_ROLE)
+    return [
+      measureLog('raw lines', 1_000_000, writeAuditLog),
+      measureLog('aws logs filter-log-events', 1_000_000, writeCloudWatchExport),
+      measureLog('the same, a fifth of the events', 200_000, writeCloudWatchExport),
     ]
   } finally {
     rmSync(folder, { recursive: true })
@@ -103,15 +126,36 @@ const NAMESPACES = ['shop', 'payments', 'search', 'monitoring', 'ingress', 'argo
 
 /** Writes an audit log with this many bytes: leases and states of nodes, and what components and people read and write. */
 function writeAuditLog(file: string, size: number): void {
-  const random = randomFrom(1)
   const descriptor = openSync(file, 'w')
-  for (let written = 0; written < size;) {
-    written += writeSync(
-      descriptor,
-      `${Array.from({ length: 1000 }, () => event(random, randomFrom(1 + random(2 ** 30)))).join('\n')}\n`,
-    )
-  }
+  for (const events of generateEvents(size)) writeSync(descriptor, `${events.join('\n')}\n`)
   closeSync(descriptor)
+}
+
+/** Writes the events of `writeAuditLog` as one JSON value, indented as by the AWS CLI. */
+function writeCloudWatchExport(file: string, size: number): void {
+  const descriptor = openSync(file, 'w')
+  const toItem = (message: string) => {
+    const stream = { logStreamName: 'kube-apiserver-audit-0a1b2c3d4e5f', timestamp: 1772359200000 }
+    const item = { ...stream, message, ingestionTime: 1772359200400, eventId: '3'.repeat(56) }
+    return JSON.stringify(item, null, 4).replaceAll(/^/gm, ' '.repeat(8))
+  }
+  let separator = '{\n    "events": [\n'
+  for (const events of generateEvents(size)) {
+    writeSync(descriptor, separator + events.map(toItem).join(',\n'))
+    separator = ',\n'
+  }
+  writeSync(descriptor, '\n    ],\n    "searchedLogStreams": []\n}\n')
+  closeSync(descriptor)
+}
+
+/** Yields batches of events, until their lines have this many bytes. */
+function* generateEvents(size: number): Generator<string[]> {
+  const random = randomFrom(1)
+  for (let bytes = 0; bytes < size;) {
+    const events = Array.from({ length: 1000 }, () => event(random, randomFrom(1 + random(2 ** 30))))
+    bytes += events.reduce((sum, { length }) => sum + length + 1, 0)
+    yield events
+  }
 }
 
 /** `random` chooses the request, and `noise` the ids and times, which differ between its repeats. */

@@ -147,6 +147,21 @@ if (words.length === 0 || words.includes('usage')) {
   )
 }
 
+if (words.length === 0 || words.includes('envelope')) {
+  const { envelopeFigures } = await import('./audit-log.ts')
+  console.log('A million events (ms). An envelope may take 2.5 times as long, with the same memory for any length')
+  const figures = envelopeFigures()
+  console.table(
+    figures.map(({ program, cpu, elapsed, memory }) => ({
+      log: program,
+      CPU: cpu.toFixed(),
+      elapsed: elapsed.toFixed(),
+      'elapsed / raw': ratio(elapsed, figures[0]?.elapsed ?? 0),
+      MiB: memory.toFixed(),
+    })),
+  )
+}
+
 if (words.length === 0 || words.includes('growth')) {
   console.log(`Ten times the input may cost ${GROWTH_GOAL} times the CPU and the peak memory, both above start-up`)
   console.table(SCENARIOS.map(measureGrowth))

@@ -13,6 +13,7 @@ import { type Editor, withOpenText } from './editor.ts'
 import { assertFixes, assertReadable, problemsOf } from './fixes.ts'
 import { type Input, URI } from './input.ts'
 import { assertInside } from './inside.ts'
+import { assertReadAsLog } from './logs.ts'
 import { positionAt } from './position.ts'
 
 /** Throws if the input violates an invariant. Checks are deterministic. */
@@ -81,6 +82,7 @@ export const CHECKS: Record<string, Check> = {
   asServed: asks((_, { text }) => library.asServed(text)),
   yamlToJson: asks((_, { text }) => library.yamlToJson(text)),
   parseRequest: asks((_, { text, request }) => [library.parseRequest(request), library.parseRequest(text)]),
+  'reading as an audit log': assertReadAsLog,
   loadAuditPolicy: asks((_, { text }) => {
     const policy = library.loadAuditPolicy(text)
     policy.evaluate?.({ user: USER.user, verb: 'get', resource: 'pods', namespace: 'shop' })

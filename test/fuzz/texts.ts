@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { REQUEST_FORMS } from '../support/request-forms.ts'
+import { seedLogs } from './logs.ts'
 
 const ROOT = new URL('../../', import.meta.url)
 
@@ -22,6 +23,7 @@ export function seedTexts(): string[][] {
     )
     .map(textsIn)
     .filter(texts => texts.length > 0)
+    .concat([seedLogs()])
 }
 
 function textsIn(folder: URL): string[] {
