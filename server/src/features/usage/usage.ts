@@ -1,5 +1,6 @@
 /** Compares the roles in the files with an audit log. */
 
+import { findPublishedPolicy } from '../../analyzers/audit-policy/model/published-policies.ts'
 import type { JudgedPermission } from '../../analyzers/rbac/permissions/usage/judge.ts'
 import type { LogEvidence } from '../../analyzers/rbac/permissions/usage/log-evidence.ts'
 import { isUnused } from '../../analyzers/rbac/permissions/usage/prune-changes.ts'
@@ -88,7 +89,8 @@ const NO_PRUNING: Pruning = { files: [], removed: 0, refusals: [] }
 
 function toPermissionUsage({ rule, droppingRule, ...draft }: JudgedPermission, addRange: AddRange): PermissionUsage {
   const { uri, range } = droppingRule ? addRange(droppingRule) : { uri: '', range: undefined }
-  return { ...addRange(draft), ...(range && { auditRule: { uri, range } }) }
+  // A published policy is in no file.
+  return { ...addRange(draft), ...(range && !findPublishedPolicy(uri) && { auditRule: { uri, range } }) }
 }
 
 function* findPruning(context: Parameters<typeof pruneRoles>[0], addRange: AddRange): Task<Pruning> {

@@ -3,6 +3,7 @@
 import type { ApiRequest } from '../../../../api/request.ts'
 import { groupBy } from '../../../../base/group-by.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
+import { parseRbacReason } from '../../../../request/document/authorizer-reason.ts'
 import type { SummarizedEvent } from '../../../../request/document/log-summary.ts'
 import {
   normalizeRequest,
@@ -104,13 +105,12 @@ function wasAlwaysRefused(counted: readonly CountedEvent[]): boolean {
   return decided.length > 0 && decided.every(({ event }) => event.request.wasDenied)
 }
 
-/** The format of `String()` of the describers in pkg/registry/rbac/validation/rule.go. */
-const ALLOWED_BY = /^RBAC: allowed by (?:Cluster)?RoleBinding "[^"/]*(?:\/([^"]*))?" of (ClusterRole|Role) "([^"]*)"/
-
 function listAllowingRoles(annotation = ''): string[] {
-  const [, namespace = '', kind, name = ''] = ALLOWED_BY.exec(annotation) ?? []
-  if (kind === undefined) return []
-  return (kind === 'Role' ? [namespace, ''] : ['']).map(scope => rbacObjectTitle(kind, scope, name))
+  const { binding, role } = parseRbacReason(annotation) ?? {}
+  if (!binding || !role) return []
+  return (role.kind === 'Role' ? [binding.namespace, ''] : ['']).map(scope =>
+    rbacObjectTitle(role.kind, scope, role.name),
+  )
 }
 
 const toImpliedUse = (request: ApiRequest, events: number, sender?: Sender): LoggedUse => ({
