@@ -82,6 +82,8 @@ export async function printUsage(
   else await terminal.out(formatUsageText(usage, terminal), format)
   if (needsAuditPolicy(usage, summary) && !auditPolicy)
     terminal.err('whichrule: to name the audit policy, add --audit-policy with eks, aks or a file.')
+  if (problem?.id === 'short-log')
+    terminal.err('whichrule: for the log of a test run, lower that period with --min-period.')
   return problem || usage.permissions.length === 0 || pruning?.refusals.length ? 1 : 0
 }
 

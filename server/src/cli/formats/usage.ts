@@ -81,6 +81,7 @@ export function formatPruningText(
   return [
     [...sentences, ...formatTargetLines(usage)].map(formatCommentLine).join(''),
     removed > 0 ? formatCommentLine(formatPruneTitle(removed)) + formatPatch(changes, terminal) : '',
+    formatCommentSection('Not known:', usage.problem ? [] : listDoubtsOfRoles(usage)),
     formatCommentSection(
       'No edit removes:',
       refusals.flatMap(({ role, reason }) => [`${role}: ${withPeriod(reason)}`, ...listUnused(role)]),
@@ -89,6 +90,11 @@ export function formatPruningText(
     .filter(Boolean)
     .join('\n')
 }
+
+/** Without these, a role that stays as it is would look as if all of it were used. */
+const listDoubtsOfRoles = ({ permissions }: Usage): string[] => [
+  ...new Set(permissions.flatMap(({ role, reason, isForWholeRole }) => (isForWholeRole ? `${role}: ${reason}.` : []))),
+]
 
 export function formatUsageJson(usage: Usage, changes: readonly FileChange[], terminal: Terminal & View): string {
   const pruning = usage.pruning && { ...usage.pruning, ...toJsonEdit(changes, terminal.cwd) }
