@@ -3,8 +3,7 @@
 import type { IndexedRole } from '../../analyzers/rbac/model/model.ts'
 import { RBAC_GROUP } from '../../analyzers/rbac/model/names.ts'
 import type { JudgedRole } from '../../analyzers/rbac/permissions/usage/judge.ts'
-import { isInstallerFileName, isManifestFileName, isTerraformFile } from '../../base/file-names.ts'
-import { memoize } from '../../base/memoize.ts'
+import { isManifestFileName, isTerraformFile } from '../../base/file-names.ts'
 import { blankCommentLines } from '../../installers/unevaluated-text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
@@ -12,11 +11,11 @@ import { installedChartOf } from '../../workspace/charts/install.ts'
 import { isInsideFolder, resolvePath } from '../../workspace/files/paths.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { withUri } from '../../workspace/files/source-file.ts'
-import type { WorkTree } from '../../workspace/files/work-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
 import type { Target } from '../../workspace/targets/target.ts'
 import { appliedObjects } from '../../workspace/targets/target.ts'
+import { listOutsideFiles } from './outside-files.ts'
 
 /** Returns the sentence for a refusal. `targets` are those of the installation. */
 export function describeFurtherBinding(
@@ -24,10 +23,13 @@ export function describeFurtherBinding(
   snapshot: Snapshot,
   targets: readonly Target[],
 ): string | undefined {
-  const workTree = snapshot.settings.findWorkTree?.(role.object.uri)
-  const outside = workTree?.hasGit ? snapshot.memo(createOutsideLister)(workTree) : []
+  const outside = snapshot.memo(listOutsideFiles)
   const manifest = findManifestWithBinding(role, outside)
   if (manifest !== undefined) return `${manifest} also binds it. Add that file to the paths`
+  const unlisted = targets
+    .flatMap(({ resources }) => resources)
+    .find(({ object, optional }) => optional && bindsRole(object, role))
+  if (unlisted) return `${snapshot.nameOf(resolvePath(unlisted.object.uri))} also binds it, if it is applied`
   const evaluated = targets.flatMap(appliedObjects).filter(object => bindsRole(object, role))
   const { charts } = snapshot.project()
   const isEvaluated = ({ path }: SourceFile) =>
@@ -47,15 +49,6 @@ export function describeFurtherBinding(
     `${outside.includes(file) ? file.uri : snapshot.nameOf(file.path)} may also bind it, and the log says nothing about that`
   )
 }
-
-/** The files of the repository that the snapshot lacks, and that can bind a role. */
-const createOutsideLister = (snapshot: Snapshot) =>
-  memoize((workTree: WorkTree) => {
-    const loaded = new Set(Array.from(snapshot.files.keys(), uri => workTree.nameOf(uri)))
-    const canBind = (file: SourceFile) =>
-      isManifestFileName(file.uri) || isTerraformFile(file.uri) || isInstallerFileName(file.uri)
-    return workTree.scan().files.filter(file => !loaded.has(file.uri) && canBind(file))
-  })
 
 function bindsRole(object: KubernetesObject, { model: { kind, metadata } }: IndexedRole): boolean {
   const roleRef = createReader(object.root, object.path).struct('roleRef')
@@ -86,17 +79,25 @@ function isOfOwnChart({ path }: SourceFile, { object }: IndexedRole): boolean {
   return folder !== undefined && isInsideFolder(path, folder)
 }
 
-/** How a command, Terraform and the values of a chart name a role. The group is that name. */
+/** How a command, Terraform and the values of a chart name a role. The group is that name, or a variable. */
 const ROLE_MENTIONS = [
-  /--(?:cluster)?role[= ]+["']?([\w:.-]+)/g,
-  /\brole_?ref\s*=?\s*\{[^{}]*?\bname"?\s*=\s*"([^"]+)"/gi,
-  /(?:cluster_?role|role_?name|role_?ref|existing_?role)\w*(?:\.name)?["']?\s*[:=]\s*["']?([\w:.-]+)/gi,
+  /rolebinding\b(?:.|\\\n)*?--(?:cluster)?role[= ]+["']?([\w:.${}-]+)/g,
+  /\brole_?ref"?\s*=?\s*\{[^{}]*?\bname"?\s*=\s*"?([\w:.${}-]+)/gi,
+  /(?:[cC]luster_?[rR]ole|[rR]oleName|[rR]oleRef|[eE]xistingRole)\w*(?:\.name)?["']?\s*[:=]\s*["']?([\w:.-]+)/g,
 ]
+
+/** A manifest in the text of a script or of Terraform. */
+const EMBEDDED_ROLE_REF = /\broleRef:(?:[^\n]*\n){0,3}?[^\n]*?\bname: *["']?([\w:.${}-]+)/g
 
 function mentionsRole(file: SourceFile, { model: { metadata } }: IndexedRole): boolean {
   if (!file.text().includes(metadata.name)) return false
   const text = blankCommentLines(file.text())
-  return ROLE_MENTIONS.some(pattern => [...text.matchAll(pattern)].some(([, name]) => name === metadata.name))
+  const patterns = isManifestFileName(file.path) ? ROLE_MENTIONS : [...ROLE_MENTIONS, EMBEDDED_ROLE_REF]
+  const names = patterns.flatMap(pattern =>
+    Array.from(text.matchAll(pattern), ([, name = '']) => name.replace(/\}$/, '')),
+  )
+  const isAssigned = [...text.matchAll(/= *["']?([\w:.-]+)/g)].some(([, value]) => value === metadata.name)
+  return names.some(name => name === metadata.name || (isAssigned && /^(?:\$|var\.|local\.|each\.)/.test(name)))
 }
 
 /**
@@ -122,17 +123,24 @@ function findDisabledBinding(
         const hasKind = new RegExp(`kind: *["']?(?:${kind}\\b|\\{\\{)`).test(roleRef)
         const isNamed = name === metadata.name || (isOfOwnChart(file, role) && ownNames.includes(name))
         return hasKind && isNamed
-          ? { file, subjects: normalize(/^subjects:.*(?:\n[ -].*)*/m.exec(document)?.[0] ?? '') }
+          ? { file, subjects: normalize(/^subjects:.*(?:\n[ {-].*)*/m.exec(document)?.[0] ?? '') }
           : []
       }),
   )
   const rendered = evaluated.filter(object => object.rendered)
   const isRendered = ({ file }: { file: SourceFile }) => rendered.some(({ uri }) => uri === file.uri)
+  const most = Math.max(0, ...rendered.map(({ root, path }) => createReader(root, path).structs('subjects').length))
+  const withDisabledSubject = bindings.filter(isRendered).find(({ subjects }) => countWrittenSubjects(subjects) > most)
+  if (withDisabledSubject) return withDisabledSubject.file
   const known = new Set(bindings.filter(isRendered).map(({ subjects }) => subjects))
   return known.size > rendered.length
     ? bindings.findLast(isRendered)?.file
     : bindings.find(({ subjects }) => !known.has(subjects))?.file
 }
+
+/** A loop over values and the other branch of a condition add no subject that the files name. `subjects` has no spaces. */
+const countWrittenSubjects = (subjects: string): number =>
+  subjects.replace(/\{\{(?:range|else).*?\{\{end\}\}/g, '').split('kind:').length - 1
 
 const WRITTEN_NAME = /^kind: .*Role\b.*\nmetadata:(?:\n[ {].*)*?\n +name: *(.+)/gm
 

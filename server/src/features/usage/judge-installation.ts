@@ -3,6 +3,7 @@
 import { resolveServerSettings } from '../../analyzers/contract/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import { indexUnguardedRbac } from '../../analyzers/rbac/evaluate/deployed-index.ts'
+import { toRareTask } from '../../analyzers/rbac/permissions/usage/hidden-uses.ts'
 import { type JudgedRole, judgeRoles } from '../../analyzers/rbac/permissions/usage/judge.ts'
 import type { IsUnplaced, LogEvidence } from '../../analyzers/rbac/permissions/usage/log-evidence.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -14,15 +15,15 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { askSnapshot } from '../../workspace/answers/ask.ts'
 import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { keepRowsWithFile, type Row } from '../../workspace/answers/rows.ts'
-import { getClusterPart, policyObjects } from '../../workspace/snapshot/cluster.ts'
+import { policyObjects } from '../../workspace/snapshot/cluster.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { withAccountOf } from '../../workspace/target-selection/account-names.ts'
 import { isAssumedNamespace } from '../../workspace/target-selection/contents.ts'
 import { listParticipants } from '../../workspace/target-selection/participants.ts'
-import { without } from '../../workspace/targets/group.ts'
 import { readObjectName } from '../../workspace/targets/resource.ts'
-import { isTestData, type Target } from '../../workspace/targets/target.ts'
+import type { Target } from '../../workspace/targets/target.ts'
 import { getRequestFiles } from '../query/request-files.ts'
+import { listPossibleWorkloads, listScheduledResources } from './task-workloads.ts'
 
 export type UsageRow = Row<JudgedRole[]>
 
@@ -57,10 +58,16 @@ function createUsageQuery(
     namespaces: participants.flatMap(({ namespace }) => namespace || []),
     ask(cluster, targets): Task<JudgedRole[]> {
       const account = request && withAccountOf(targets, request)
+      const isUnplaced = createUnplacedTest(targets)
       return judgeRoles(indexUnguardedRbac(cluster.memo(policyObjects), server), {
         evidence,
-        isUnplaced: createUnplacedTest(targets, built),
-        workloads: [...new Set([...targets, ...built.filter(target => !isTestData(target))])].flatMap(listWorkloads),
+        isUnplaced,
+        tasks: [
+          ...listPossibleWorkloads(targets, built, snapshot).flatMap(workload =>
+            toRareTask(workload, evidence.spans, isUnplaced),
+          ),
+          ...snapshot.memo(listScheduledResources),
+        ],
         definitions: [...definitions, ...cluster.manifests.definitions],
         who: account && { user: String(account.user), groups: account.groups ?? [] },
       })
@@ -70,8 +77,6 @@ function createUsageQuery(
     decidingObjects: roles => roles.flatMap(({ role, isAsked }) => (isAsked ? role.object : [])),
   }
 }
-
-const listWorkloads = ({ resources }: Target) => resources.flatMap(({ object }) => getClusterPart(object).workloads)
 
 /** Returns the one namespace in which the log has the accounts that no file places. */
 export function findLoggedNamespace(rows: readonly UsageRow[]): string | undefined {
@@ -86,8 +91,7 @@ function toUserRequest(snapshot: Snapshot, options: UsageOptions): ApiRequest | 
   return { verb: '', user, groups: groupsOfUser(user, who.groups), namespace, ...details }
 }
 
-/** The same file can be unplaced in another target, so only the workloads of `others` count. */
-function createUnplacedTest(targets: readonly Target[], others: readonly Target[]): IsUnplaced {
+function createUnplacedTest(targets: readonly Target[]): IsUnplaced {
   const identify = ({ uri, index, path }: KubernetesObject) => `${uri} ${index} ${path}`
   const unplaced = targets.flatMap(target =>
     target.resources
@@ -96,10 +100,6 @@ function createUnplacedTest(targets: readonly Target[], others: readonly Target[
         object => dependsOnTargetNamespace(object) || isAssumedNamespace(readObjectName(object).namespace, target),
       ),
   )
-  const ofOthers = without(others, targets)
-    .flatMap(listWorkloads)
-    .map(({ object }) => object)
-    .filter(dependsOnTargetNamespace)
-  const keys = new Set([...unplaced, ...ofOthers].map(identify))
+  const keys = new Set(unplaced.map(identify))
   return object => isNamespaced(object) && keys.has(identify(object))
 }

@@ -18,6 +18,7 @@ import { diffEdit } from '../diff/diff.ts'
 import { applyFileEdits } from '../fix/source-edits/file-edit.ts'
 import { findBrokenExpectation } from '../query/comments/broken-expectations.ts'
 import type { UsageRow } from './judge-installation.ts'
+import { listOutsideFiles } from './outside-files.ts'
 import { proposeRoleEdit, type RoleEdit } from './role-edit.ts'
 
 interface PruneContext {
@@ -84,7 +85,12 @@ function* findFault(roleEdits: readonly RoleEdit[], context: PruneContext): Task
   if (harmed) return `The same lines also give ${harmed.role.title} a permission that is not known to be unused`
   if (roleEdits.some(({ judged }) => editedRoles.get(judged.role.title)?.permissions.some(isUnused)))
     return 'An edit of its lines does not remove the permissions'
-  const broken = yield* findBrokenExpectation({ before, after }, [...texts.keys()], 'denied', options)
+  const broken = yield* findBrokenExpectation(
+    { before, after },
+    { editedUris: [...texts.keys()], outsideFiles: before.memo(listOutsideFiles) },
+    'denied',
+    options,
+  )
   if (broken !== undefined) return `The edit would break the expectation ${broken}`
   return yield* findSideEffect(roleEdits, after, editedRow, context)
 }

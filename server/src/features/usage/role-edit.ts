@@ -45,7 +45,7 @@ export function* proposeRoleEdit(
   if (edits.length === 0 || deleted.includes('{{')) return refuse('A template or a patch writes the rule')
   if (changes.some(({ op }) => op === 'append') && /(?:^|\s)#/.test(deleted))
     return refuse('A rule must be split, which would lose a comment')
-  if (COMMENTED_RULE.test(deleted)) return refuse('The edit would delete a rule that is commented out')
+  if (COMMENTED_RULE.test(deleted)) return refuse('The edit would delete a rule or a verb that is commented out')
   const uris = [...new Set(edits.map(({ uri }) => uri))]
   const encrypted = uris.find(uri => isEncryptedFile(uri, snapshot))
   if (encrypted !== undefined)
@@ -58,7 +58,8 @@ export function* proposeRoleEdit(
   return binder === undefined ? { judged, edits, refusal: undefined } : refuse(binder)
 }
 
-const COMMENTED_RULE = /^[ \t]*#[# \t]*- +(?:apiGroups|resources|nonResourceURLs|verbs):/m
+/** An item of a list, or a field of a rule. */
+const COMMENTED_RULE = /^[ \t]*#[# \t]*(?:-(?:[ \t]|\r?$)|(?:apiGroups|resources|nonResourceURLs|verbs):)/m
 
 /**
  * A comment above the first rule can describe the whole list, unless the next rule has a comment too. A rule that is commented

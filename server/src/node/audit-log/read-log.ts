@@ -2,11 +2,13 @@
  * Streams audit logs, for their volume per policy rule or for the permissions that they use. Worker threads group the events by the attributes that a
  * policy can match (`count-events.ts`), so the policy is evaluated only once per group.
  */
+
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import type { LogCoverage } from '../../api/coverage.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
+import { isUnclosedList } from '../../request/document/envelope.ts'
 import { mergeExportFacts } from '../../request/document/log-services.ts'
 import {
   addLogFile,
@@ -102,16 +104,23 @@ function listLogFiles(paths: readonly string[], { listFolder, fail }: LogReader)
   return [...files.values()]
 }
 
+/** The bytes at each end of a file that show whether it is a list. */
+const EDGE = 100
+
 async function* partsOf(
   files: readonly LogFile[],
   { open, fail, isCanceled }: LogReader,
 ): AsyncGenerator<{ file: LogFile; part: Uint8Array }> {
   for (const file of files) {
     try {
+      let [start, end] = ['', '']
       for await (const part of readLogParts(open(file.name), PART)) {
         if (isCanceled?.()) return
+        start ||= Buffer.from(part.subarray(0, EDGE)).toString()
+        end = Buffer.from(part.subarray(-EDGE)).toString().trim() || end
         yield { file, part }
       }
+      file.isPartialExport ||= isUnclosedList(start, end)
     } catch (error) {
       fail(`${file.name} cannot be read completely: ${describeSystemError(error)}.`)
     }

@@ -29,12 +29,12 @@ export function summarizeLogPart(part: Uint8Array, names: ReadonlySet<string>, f
   return summary
 }
 
-/** kube-apiserver writes the timestamps and the annotations last. The body of an access review needs the JSON parser. */
+/** kube-apiserver writes the timestamps and the annotations last. A refusal and the body of an access review need the JSON parser. */
 function addQuickly(summary: LogSummary, json: string, names: ReadonlySet<string>): boolean {
   const key = readKeyQuickly(json, names)
   if (key === undefined || (key.startsWith('{"level":"Request') && key.includes('subjectaccessreviews"'))) return false
   const timeStart = json.lastIndexOf(TIMESTAMP) + TIMESTAMP.length
-  if (timeStart < TIMESTAMP.length) return false
+  if (timeStart < TIMESTAMP.length || json.includes('"forbid"', timeStart)) return false
   const reasonStart = json.indexOf(REASON, timeStart)
   TEXT.lastIndex = reasonStart + REASON.length
   const reason = reasonStart < 0 ? undefined : TEXT.exec(json)?.[0]

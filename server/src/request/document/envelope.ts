@@ -30,15 +30,21 @@ export function visitAuditEvents(record: unknown, visitor: EventVisitor): boolea
 /** Notes a record that is not JSON. If it is the start of an envelope with a list, results may be lost with its end. */
 export function noteDamagedRecord(facts: ExportFacts, text: string): void {
   const head = /^\{[^[]{0,1000}"\s*:\s*\[/.exec(text)?.[0]
-  facts.isPartialExport ||= head !== undefined && !mentionsAuditEvent(head)
+  // The AWS CLI prints its token for the next page like this with "--output text".
+  facts.isPartialExport ||= (head !== undefined && !mentionsAuditEvent(head)) || text.startsWith('NEXTTOKEN')
 }
+
+/** Whether a log that starts and ends with these texts is a list that lacks its end. */
+export const isUnclosedList = (start: string, end: string): boolean =>
+  /^\s*\[\s*(?:[{[]|"\{)/.test(start) && !end.trimEnd().endsWith(']')
 
 function searchValue(value: unknown, visitor: EventVisitor, depth: number): boolean {
   if (typeof value === 'string') return searchText(value, visitor, depth)
   if (typeof value !== 'object' || value === null) return false
   if (depth > INPUT_LIMITS.auditLog.envelopeDepth) return reportDamage('', visitor)
-  if (!isRequestMapping(value)) return searchAll(value as unknown[], visitor, depth)
-  const hasEvents = readEvent(value, visitor) || (isEnvelope(value) && searchAll(Object.values(value), visitor, depth))
+  const hasEvents = isRequestMapping(value)
+    ? readEvent(value, visitor) || (isEnvelope(value) && searchAll(Object.values(value), visitor, depth))
+    : searchAll(value as unknown[], visitor, depth)
   if (hasEvents) addClusterName(visitor.facts, readClusterName(value))
   return hasEvents
 }
@@ -59,7 +65,8 @@ function searchText(text: string, visitor: EventVisitor, depth: number): boolean
   if (start < 0) return false
   const json = text.slice(start).trimEnd()
   if (json.endsWith('}') && visitor.readQuickly?.(json)) return true
-  if (!mentionsAuditEvent(json)) return false
+  // A container runtime splits a long line, and the second part has the user.
+  if (!mentionsAuditEvent(json)) return json.includes(REASON_ANNOTATION) && reportDamage(text, visitor)
   const value = parseJsonObject(json)
   return value ? searchValue(value, visitor, depth + 1) : reportDamage(text, visitor)
 }

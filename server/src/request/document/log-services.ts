@@ -38,8 +38,15 @@ export function addClusterName({ clusters }: ExportFacts, name: string): void {
   if (name !== '' && clusters.size < INPUT_LIMITS.auditLog.clusters) clusters.add(name)
 }
 
-/** Returns "" if this object of an envelope names no cluster. */
-export function readClusterName(json: JsonObject): string {
+/** Returns "" if this object or row of an envelope names no cluster. */
+export function readClusterName(json: object): string {
+  // A row of CloudWatch Logs Insights is a list of fields.
+  if (!isRequestMapping(json))
+    return readTextField(
+      (json as unknown[]).filter(isRequestMapping).find(({ field }) => field === '@log') ?? {},
+      'value',
+    )
+  if (isRequestMapping(json.stream)) return readTextField(json.stream, 'cluster')
   if (typeof json.logGroup === 'string') return json.logGroup
   const azureId = json.resourceId ?? json._ResourceId
   // Azure spells the same ID in upper and in lower case.
@@ -61,7 +68,9 @@ export function noteMissingResults(facts: ExportFacts, envelope: JsonObject): vo
   const { total, hits } = readObjectField(envelope, 'hits')
   const { value = total, relation } = isRequestMapping(total) ? total : {}
   facts.missingResults += toNumber(recordsMatched) + toNumber(value) - lengthOf(envelope.results) - lengthOf(hits)
-  facts.isPartialExport ||= isUnfinished || relation === 'gte' || PAGE_TOKENS.some(key => Boolean(envelope[key]))
+  const hasFailed = envelope.timed_out === true || toNumber(readObjectField(envelope, '_shards').failed) > 0
+  facts.isPartialExport ||=
+    isUnfinished || hasFailed || relation === 'gte' || PAGE_TOKENS.some(key => Boolean(envelope[key]))
 }
 
 const toNumber = (value: unknown): number => (typeof value === 'number' ? value : 0)

@@ -5,7 +5,13 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { userOfAccount } from '../../kubernetes/identities.ts'
 import { isRequestMapping, type JsonObject, readTextField } from '../model/value.ts'
 import { readAuthorizerReason } from './authorizer-reason.ts'
-import { type EventVisitor, noteDamagedRecord, stringifyIfPossible, visitAuditEvents } from './envelope.ts'
+import {
+  type EventVisitor,
+  isUnclosedList,
+  noteDamagedRecord,
+  stringifyIfPossible,
+  visitAuditEvents,
+} from './envelope.ts'
 import { type LoggedEvent, toListedName, toLoggedEvent } from './event-key.ts'
 import { createExportFacts, type ExportFacts, isOfLogService, isPartialExport } from './log-services.ts'
 import { readAccessReviewRequest } from './reviews.ts'
@@ -126,6 +132,7 @@ export function summarizeEvents(items: Iterable<unknown>, names: ReadonlySet<str
   }
   for (const item of items) {
     const value = typeof item === 'string' ? parseJsonValue(item) : item
+    if (typeof item === 'string' && isUnclosedList(item, item)) visitor.facts.isPartialExport = true
     if (typeof item !== 'string') add(item, '')
     else if (isRequestMapping(value)) add(value, item)
     else

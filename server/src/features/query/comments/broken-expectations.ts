@@ -1,7 +1,7 @@
 /** Finds an expectation that the files meet, and that an edit would break. */
 
 import type { ExplainOptions } from '../../../api/explanation.ts'
-import { fileNameOfPath, folderOfPath } from '../../../base/file-names.ts'
+import { fileNameOfPath, folderOfPath, isYamlFileName } from '../../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { Task } from '../../../base/task.ts'
 import { CONFIG_FILE } from '../../../config/config.ts'
@@ -17,6 +17,7 @@ import { parseStream } from '../../../yaml/parse/stream.ts'
 import type { Answerer } from './answer.ts'
 import { createAnswerer, createCommentAnswerer } from './answer.ts'
 import { checkExpectation, listExpectationComments } from './expectations.ts'
+import { findRequestComments } from './read.ts'
 
 interface PlacedExpectation {
   expectation: Expectation
@@ -31,11 +32,15 @@ interface PlacedExpectation {
  */
 export function* findBrokenExpectation(
   { before, after }: Versions<Snapshot>,
-  editedUris: readonly string[],
+  { editedUris, outsideFiles = [] }: { editedUris: readonly string[]; outsideFiles?: readonly SourceFile[] },
   safeAnswer: 'allowed' | 'denied',
   { namespace: _namespace, target: _target, openFile: _openFile, ...options }: ExplainOptions,
 ): Task<string | undefined> {
-  const expectations = [...listConfigured(before, editedUris, options), ...listCommented(before, options)]
+  const expectations = [
+    ...listConfigured(before, editedUris, options),
+    ...listCommented(before, options),
+    ...listOutside(outsideFiles, options),
+  ]
   for (const { expectation, place, createAsker } of expectations) {
     const { request, expected } = expectation
     if (expected === undefined || expected.text === safeAnswer) continue
@@ -93,3 +98,18 @@ function listCommented(snapshot: Snapshot, options: FeatureOptions): PlacedExpec
     ),
   )
 }
+
+/** A comment in a file that was not passed is asked of the passed files. If these meet it, they can also break it. */
+const listOutside = (files: readonly SourceFile[], options: FeatureOptions): PlacedExpectation[] =>
+  files
+    .filter(file => isYamlFileName(file.uri) && !isConfiguration(file) && file.text().includes('expect:'))
+    .flatMap(file =>
+      parseStream(file.text())
+        .documents.flatMap(document => findRequestComments(file.uri, document, []))
+        .flatMap(({ comments }) => comments.filter(({ keyword }) => keyword.text === 'expect'))
+        .map(expectation => ({
+          expectation,
+          place: file.uri,
+          createAsker: (version: Snapshot) => createAnswerer(version, options),
+        })),
+    )

@@ -1,10 +1,16 @@
 /** Finds the uses of a permission that the files show, and that a log does not contain. */
 
 import { Cron } from 'croner'
+import { readWorkloadAccount } from '../../../../cluster/account-use.ts'
+import { groupOfApiVersion } from '../../../../cluster/pod-places.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
+import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import { readObjectMeta } from '../../../../objects/object-meta.ts'
 import { createReader, structAt } from '../../../../objects/struct-reader.ts'
 import type { LogSpan } from '../../../../request/document/log-summary.ts'
-import { displayText } from '../../../../yaml/placeholder.ts'
+import { displayText, PLACEHOLDER } from '../../../../yaml/placeholder.ts'
+import type { IsUnplaced } from './log-evidence.ts'
 
 /** The annotations with which Helm and Argo CD run an object at some step of an installation. */
 const HOOK_ANNOTATIONS = ['helm.sh/hook', 'argocd.argoproj.io/hook']
@@ -12,15 +18,40 @@ const HOOK_ANNOTATIONS = ['helm.sh/hook', 'argocd.argoproj.io/hook']
 /** A run that starts in the last minutes of a log may not have sent its requests yet. */
 const RUN_TIME = 3_600_000
 
+/** Something that runs as an account now and then. Its name and namespace can have placeholders. */
+export interface RareTask {
+  reason: string
+  account: string
+  namespace: string
+}
+
+export function toRareTask(workload: Workload, spans: readonly LogSpan[], isUnplaced: IsUnplaced): RareTask[] {
+  const reason = describeRareTask(workload, spans)
+  const namespace = (!isUnplaced(workload.object) && workload.metadata.namespace) || PLACEHOLDER
+  return reason ? [{ reason, account: readWorkloadAccount(workload).account, namespace }] : []
+}
+
+/** A custom resource with a schedule and an account, such as a CronWorkflow. Its schedule is not evaluated. */
+export function readScheduledResource(object: KubernetesObject): RareTask[] {
+  const { apiVersion = '', kind, document } = object
+  if (isBuiltInGroup(groupOfApiVersion(apiVersion)) || !/^\s+schedules?:/m.test(document.text)) return []
+  const { name, namespace } = readObjectMeta(createReader(object.root, object.path))
+  return Array.from(document.text.matchAll(/\bserviceAccountName: *["']?([\w.-]+)/g), ([, account = '']) => ({
+    reason: displayText(`${kind} ${name} has the account, and may not have run in this period`),
+    account,
+    namespace: namespace || PLACEHOLDER,
+  }))
+}
+
 /** Says why a workload may not have run in these periods, or returns undefined if it runs all the time or was due. */
-export function describeRareTask(workload: Workload, spans: readonly LogSpan[]): string | undefined {
+function describeRareTask(workload: Workload, spans: readonly LogSpan[]): string | undefined {
   const { kind, name, metadata } = workload
-  const title = displayText(`${kind} ${name}`)
+  const title = displayText(`${kind} ${name || metadata.generateName}`)
   if (kind === 'CronJob')
-    return isDue(workload, spans) ? undefined : `${title} has the account, and may not have run in this period`
+    return isDue(workload, spans) ? undefined : `${title} can have the account, and may not have run in this period`
   if (HOOK_ANNOTATIONS.some(key => metadata.annotations.has(key)))
-    return `the hook ${title} has the account, and only runs at some steps of an installation`
-  return kind === 'Job' ? `${title} has the account, and may not have run in this period` : undefined
+    return `the hook ${title} can have the account, and only runs at some steps of an installation`
+  return kind === 'Job' ? `${title} can have the account, and may not have run in this period` : undefined
 }
 
 /** Without a time zone, kube-controller-manager takes its own, which is UTC on nearly all control planes. */

@@ -5,7 +5,6 @@ import type { Who } from '../../../../api/permissions.ts'
 import { groupBy } from '../../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../../base/task.ts'
 import type { Definition } from '../../../../cluster/read-definition.ts'
-import type { Workload } from '../../../../cluster/workload.ts'
 import { isBuiltInGroup, joinSubresource, lookUpResource } from '../../../../kubernetes/resources.ts'
 import { resourceVerbs } from '../../../../kubernetes/well-known.ts'
 import type { RequestAttributes } from '../../../../request/model/normalize.ts'
@@ -16,6 +15,7 @@ import { roleRuleAllows } from '../../evaluate/match.ts'
 import type { RbacIndex } from '../../evaluate/rbac-index.ts'
 import { isStoredDefault } from '../../model/default-roles.ts'
 import type { IndexedRole, PolicyRule } from '../../model/model.ts'
+import type { RareTask } from './hidden-uses.ts'
 import type { IsUnplaced, LogEvidence } from './log-evidence.ts'
 import type { LoggedUse } from './logged-uses.ts'
 import { createRoleUsersFinder } from './role-users.ts'
@@ -42,8 +42,8 @@ export interface UsageSettings {
   definitions: readonly Definition[]
   who: Required<Who> | undefined
   isUnplaced: IsUnplaced
-  /** Those of all installations, also hooks and disabled ones. */
-  workloads: readonly Workload[]
+  /** Those of all installations, also disabled ones. */
+  tasks: readonly RareTask[]
 }
 
 export function* judgeRoles(index: RbacIndex, settings: UsageSettings): Task<JudgedRole[]> {

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
-import type { Workload } from '../../../../cluster/workload.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { canDifferFromText, hasUnknownChanges } from '../../../../objects/object.ts'
 import type { Senders } from '../../../contract/usage.ts'
@@ -11,14 +10,15 @@ import { type Grant, groupGrantsByHolder, listHolderAndGroups } from '../../anal
 import { type EffectiveRule, serializeRoleRule } from '../../evaluate/aggregate.ts'
 import { type MatchedSubject, type RbacIndex, rbacObjectTitle } from '../../evaluate/rbac-index.ts'
 import type { IndexedRole } from '../../model/model.ts'
+import type { RareTask } from './hidden-uses.ts'
 import type { IsUnplaced, LogEvidence } from './log-evidence.ts'
-import type { LoggedUse } from './logged-uses.ts'
+import type { LoggedUse, LoggedUses } from './logged-uses.ts'
 import { findReviewDoubts, listReviewers, REVIEW_GROUP, REVIEWS } from './reviewers.ts'
 import {
-  createTaskFinder,
   findIdleDoubt,
   findParameterDoubt,
   findSubjectDoubt,
+  findTaskDoubt,
   isDropped,
   isUseOfRole,
   listSenders,
@@ -42,11 +42,7 @@ export interface RoleUsers {
 
 export function createRoleUsersFinder(
   index: RbacIndex,
-  {
-    evidence,
-    isUnplaced,
-    workloads,
-  }: { evidence: LogEvidence; isUnplaced: IsUnplaced; workloads: readonly Workload[] },
+  { evidence, isUnplaced, tasks }: { evidence: LogEvidence; isUnplaced: IsUnplaced; tasks: readonly RareTask[] },
 ): (role: IndexedRole) => RoleUsers {
   const { log } = evidence
   const grantsByHolder = groupGrantsByHolder(index)
@@ -58,12 +54,11 @@ export function createRoleUsersFinder(
         .get(member)
         ?.some(({ given }) => given.rules.some(({ rule }) => hasVerbOn(rule, verb, group, resource))),
     )
-  const findTask = createTaskFinder(workloads, evidence, isUnplaced)
   const doubtAbout = memoize(
     (holder: string) =>
       findSubjectDoubt(holder, evidence, hasPermission) ??
       findIdleDoubt(holder, grantsByHolder.get(holder) ?? [], log) ??
-      findTask(holder),
+      findTaskDoubt(holder, tasks),
   )
   const reviewers = listReviewers(log, [...grantsByHolder.keys()], holder =>
     REVIEWS.some(
@@ -103,7 +98,9 @@ export function createRoleUsersFinder(
         evidence.doubt ?? findRoleDoubt(role, grants) ?? holders.map(doubtAbout).find(Boolean) ?? reviewDoubts.ofRole,
       doubtOfGet:
         reviewDoubts.ofGet ?? holders.map(holder => findParameterDoubt(holder, log, hasPermission)).find(Boolean),
-      loggedNamespaces: listNamespacesOfUses(movedUses.filter(use => isUseOfRole(use, role))),
+      loggedNamespaces: listNamespacesOfUses(
+        [...movedUses, ...listUsesOfChartAccounts(grants, log)].filter(use => isUseOfRole(use, role)),
+      ),
     }
   }
 }
@@ -128,6 +125,14 @@ function findRoleDoubt({ object, model }: IndexedRole, grants: readonly Grant[])
     return 'a role outside of these files may aggregate it'
   return grants.length === 0 ? 'no binding in these files grants the role' : undefined
 }
+
+/** Helm installs a chart in "default" if nothing names its namespace. */
+const listUsesOfChartAccounts = (grants: readonly Grant[], log: LoggedUses): LoggedUse[] =>
+  grants.flatMap(({ bound }) =>
+    bound?.binding.object.rendered && bound.subject.namespace === 'default'
+      ? log.ofAccountName(bound.subject.name)
+      : [],
+  )
 
 /** Every namespace has the account "default", so its requests place nothing. */
 function listNamespacesOfUses(uses: readonly LoggedUse[]): string[] {

@@ -1,11 +1,8 @@
 /** Says why a log proves nothing about a subject of a role. */
 
-import { groupBy } from '../../../../base/group-by.ts'
-import { readWorkloadAccount } from '../../../../cluster/account-use.ts'
-import type { Workload } from '../../../../cluster/workload.ts'
 import { impliedGroups, parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { findResourceInGroup } from '../../../../kubernetes/resources.ts'
-import { displayText, hasPlaceholder } from '../../../../yaml/placeholder.ts'
+import { canBecomeText, displayText } from '../../../../yaml/placeholder.ts'
 import type { Senders } from '../../../contract/usage.ts'
 import { formatSubjectName } from '../../../shared/granted-rule.ts'
 import type { Grant } from '../../analysis/grants/grants.ts'
@@ -13,8 +10,8 @@ import { nameOfHolder, subjectOfHolder } from '../../analysis/grants/grants.ts'
 import { roleRuleAllows } from '../../evaluate/match.ts'
 import type { IndexedRole } from '../../model/model.ts'
 import { RBAC_GROUP } from '../../model/names.ts'
-import { describeRareTask } from './hidden-uses.ts'
-import type { IsUnplaced, LogEvidence } from './log-evidence.ts'
+import type { RareTask } from './hidden-uses.ts'
+import type { LogEvidence } from './log-evidence.ts'
 import type { LoggedUse, LoggedUses } from './logged-uses.ts'
 import { REVIEW_GROUP } from './reviewers.ts'
 
@@ -89,19 +86,15 @@ export function findIdleDoubt(holder: string, grants: readonly Grant[], log: Log
     : `all requests of ${nameHolder(holder)} were refused, although the files allow them`
 }
 
-/** Returns a function that names a hook, Job or CronJob which has the account of a holder. */
-export function createTaskFinder(workloads: readonly Workload[], { spans }: LogEvidence, isUnplaced: IsUnplaced) {
-  const byAccount = groupBy(workloads, workload => readWorkloadAccount(workload).account)
-  return (holder: string): string | undefined => {
-    const account = parseServiceAccountUser(nameOfHolder(holder))
-    const mayShare = ({ namespace, object }: Workload) =>
-      namespace === account?.namespace || hasPlaceholder(namespace) || isUnplaced(object)
-    return byAccount
-      .get(account?.name ?? '')
-      ?.filter(mayShare)
-      .map(workload => describeRareTask(workload, spans))
-      .find(Boolean)
-  }
+/** Names a task whose account is the holder, or is in that group. */
+export function findTaskDoubt(holder: string, tasks: readonly RareTask[]): string | undefined {
+  const group = /^Group system:serviceaccounts(?::(.+))?$/.exec(holder)
+  const account = parseServiceAccountUser(nameOfHolder(holder))
+  if (!group && !account) return undefined
+  const canBe = (written: string, wanted: string | undefined) => wanted === undefined || canBecomeText(written, wanted)
+  return tasks.find(
+    task => canBe(task.account, account?.name) && canBe(task.namespace, account?.namespace ?? group?.[1]),
+  )?.reason
 }
 
 const ADMISSION_GROUP = 'admissionregistration.k8s.io'
