@@ -31,6 +31,7 @@ test('a user cuts a role down to an audit log', async () => {
     await code.input.pick('shop/web')
     await page.getByRole('button', { name: 'Find Unused in Audit Logs...' }).click()
     await selectLog(code, `${folder}/audit.log`)
+    await page.getByRole('heading', { name: /with the audit policy in audit-policy\.yaml/ }).waitFor()
     await page.getByRole('link', { name: /^delete on secrets.*Audit log: unused/s }).waitFor()
     await code.screenshot('unused-permissions')
     await page.getByRole('button', { name: 'Remove Unused' }).click()

@@ -45,6 +45,23 @@ test('a log without events is a problem, and throws nothing', () => {
     assert.equal(usage(FILES, log as string[], { prune: true }).problem?.id, 'no-events')
 })
 
+test('nothing is unused in a log that is shorter than minimumPeriod', () => {
+  const { problem, pruning, log, auditPolicies } = usage(FILES, LINES, { prune: true, minimumPeriod: 15 * 24 })
+  assert.deepEqual([problem?.id, pruning?.removed, auditPolicies], ['short-log', 0, ['audit-policy.yaml']])
+  assert.equal(log.seconds, (Date.parse(log.to ?? '') - Date.parse(log.from ?? '')) / 1_000)
+  const ofOneDay = LINES.map(line => line.replaceAll(/2026-03-\d\d/g, '2026-03-02'))
+  assert.equal(usage(FILES, ofOneDay).problem?.id, 'short-log')
+  assert.equal(usage(FILES, ofOneDay, { prune: true, minimumPeriod: 0 }).pruning?.removed, 1)
+})
+
+test('auditPolicy names a published policy, which the files do not have', () => {
+  const access = FILES.slice(0, 1)
+  assert.equal(usage(access, LINES).problem?.id, 'no-policy')
+  const { problem, auditPolicies } = usage(access, LINES, { auditPolicy: 'eks' })
+  assert.equal(problem, undefined)
+  assert.match(String(auditPolicies), /^the audit policy that EKS published/)
+})
+
 test('whoMay has the steps to cluster-admin, and keeps possible paths apart', () => {
   const files = [{ uri: 'access.yaml', text: read('admin-paths/access.yaml') }]
   const { holders, possibleHolders = [] } = whoMay(files, 'become cluster-admin')
