@@ -111,6 +111,7 @@ const WORDING_EXEMPTIONS: Record<string, readonly string[]> = {
     'server/src/helm/render/render.ts',
     'server/src/node/download/failure-cause.ts',
     'server/src/node/files/read-file.ts',
+    'server/src/request/document/authorizer-reason.ts',
     'server/src/request/document/forbidden-event.ts',
     'server/src/request/flow/json.ts',
   ],
@@ -177,6 +178,7 @@ test('each file that may use string operations on wording still does', () => {
 const BUILT_PATTERNS: Record<string, readonly string[]> = {
   'names that the code itself lists': [
     'analyzers/find-analyzer.ts',
+    'features/usage/further-bindings.ts',
     'helm/model/format.ts',
     'request/errors/forbidden.ts',
   ],
