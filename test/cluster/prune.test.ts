@@ -186,7 +186,10 @@ test('a hook that has not run keeps its permission', async () => {
   const commands = ['loom', 'spindle'].map(
     (account): Command => [ADMINISTRATOR, `get configmap optional --ignore-not-found --as ${toUser(account)}`],
   )
-  assert.match(await pruneAfter(commands, ACCESS_WITH_HOOK, toUser('spindle')), /the hook Job tidy has the account/)
+  assert.match(
+    await pruneAfter(commands, ACCESS_WITH_HOOK, toUser('spindle')),
+    /the hook Job tidy can have the account/,
+  )
   await runCommands([
     ...commands,
     [ADMINISTRATOR, 'create secret generic loom'],
