@@ -1,5 +1,6 @@
 /** Words the comparison of roles with an audit log, for the terminal and the editor. */
 
+import { findPublishedPolicy } from '../analyzers/audit-policy/model/published-policies.ts'
 import { formatGrantedVerbs, formatPermissionTarget, WITHOUT_CORE_GROUP } from '../analyzers/shared/permission-words.ts'
 import type { LogPeriod, PermissionUsage, Usage } from '../api/usage.ts'
 import { formatCount, formatQuantity, listFirstNames } from '../base/wording.ts'
@@ -23,9 +24,10 @@ function formatLogPeriod({ events, from, to, seconds }: LogPeriod): string {
   if (from === undefined || to === undefined) return countOf(events, 'event')
   const duration = seconds === undefined ? Date.parse(to) - Date.parse(from) : seconds * 1_000
   const [unit, length] = UNITS.find(([, milliseconds]) => duration >= milliseconds) ?? ['second', 1_000]
+  const hasGaps = Date.parse(to) - Date.parse(from) - duration >= length
   const [firstDay, lastDay] = [from, to].map(time => time.slice(0, 10))
   const days = firstDay === lastDay ? `on ${firstDay}` : `from ${firstDay} to ${lastDay}`
-  return `${countOf(events, 'event')} ${days} (${formatQuantity(Math.floor(duration / length), unit)})`
+  return `${countOf(events, 'event')} ${days} (${formatQuantity(Math.floor(duration / length), unit)}${hasGaps ? ' without the gaps' : ''})`
 }
 
 /** "38 events from 2026-03-02 to 2026-03-16 (14 days), with the audit policy in audit-policy.yaml" */
@@ -33,7 +35,7 @@ export function formatUsageHeading({ log, auditPolicies = [] }: Usage): string {
   if (auditPolicies.length === 0) return formatLogPeriod(log)
   const names = listFirstNames(auditPolicies)
   // The title of a published policy is a phrase, and that of any other is the name of its file.
-  const prefix = names.startsWith('the audit policy ')
+  const prefix = ['eks', 'aks'].some(name => findPublishedPolicy(name)?.title === auditPolicies[0])
     ? ''
     : `the audit ${auditPolicies.length > 1 ? 'policies' : 'policy'} in `
   return `${formatLogPeriod(log)}, with ${prefix}${names}`

@@ -10,7 +10,7 @@ import type { FindDependents } from '../../workspace/dependents/dependents.ts'
 import { nameDependents } from '../../workspace/dependents/names.ts'
 import { resolvePath } from '../../workspace/files/paths.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
-import { spanOfPlace } from '../../yaml/locate.ts'
+import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { describeEncryptedFile } from '../../yaml/sops.ts'
 import { lacksItsMarkers } from '../allow/generated-files.ts'
 import { writeChanges } from '../fix/source-edits/changes.ts'
@@ -42,6 +42,8 @@ export function* proposeRoleEdit(
     ? []
     : writeChanges(judged.role.object, changes, snapshot).map(edit => keepHeading(edit, snapshot))
   const deleted = edits.map(({ uri, span }) => snapshot.files.get(uri)?.text().slice(span.start, span.end)).join('\n')
+  if (edits.length === 0 && hasRuleInBraces(judged))
+    return refuse('In a template, only a rule without braces can be edited')
   if (edits.length === 0 || deleted.includes('{{')) return refuse('A template or a patch writes the rule')
   if (changes.some(({ op }) => op === 'append') && /(?:^|\s)#/.test(deleted))
     return refuse('A rule must be split, which would lose a comment')
@@ -93,4 +95,11 @@ const hasTemplatedRule = ({ permissions }: JudgedRole): boolean =>
     const { object, at } = findWrittenPlace(built, place)
     const { start, end } = at.span ?? spanOfPlace(object.document.root, at)
     return built.rendered !== undefined && object.document.text.slice(start, end).includes('{{')
+  })
+
+const hasRuleInBraces = ({ role: { object }, permissions }: JudgedRole): boolean =>
+  object.rendered !== undefined &&
+  permissions.filter(isUnused).some(({ rule }) => {
+    const node = nodeAt(object.document.root, rule.path)
+    return node?.type === 'mapping' && node.flow
   })
