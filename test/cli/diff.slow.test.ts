@@ -122,7 +122,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   [
     'a new large file',
     'head -c 60000000 /dev/zero > big.json; whichrule diff',
-    /\? big\.json {2}adds .*\n.*larger than.*\n\n1 change/,
+    /\? big\.json:1 {2}adds .*\n.*larger than.*\n\n1 change/,
   ],
   [
     'a changed large file',

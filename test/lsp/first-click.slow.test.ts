@@ -43,7 +43,11 @@ for (const [name, { body }] of snippets) {
   test(`the snippet "${name}"`, () => clickAllLenses({ 'file.yaml': `${addHost?.(snippet) ?? snippet}\n` }))
 }
 
-for (const example of readdirSync(join(root, 'examples')))
+/** Only YAML files have lenses. */
+const hasYaml = (example: string): boolean =>
+  Object.keys(readFolder(join(root, 'examples', example))).some(path => path.endsWith('.yaml'))
+
+for (const example of readdirSync(join(root, 'examples')).filter(hasYaml))
   test(`the example ${example}`, () => clickAllLenses(readFolder(join(root, 'examples', example))), 300_000)
 
 function readFolder(folder: string): Record<string, string> {

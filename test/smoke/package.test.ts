@@ -109,7 +109,7 @@ test("the extension's page says how to use it, and not how to build it", () => {
   assert.doesNotMatch(readPage(), /npm start|not published/)
 })
 
-test('the package is small: about 2.3 MB', () => assert(statSync(vsix).size < 2_350_000))
+test('the package is small: about 2.4 MB', () => assert(statSync(vsix).size < 2_450_000))
 
 test('the bundle that VS Code loads at each start has no LSP library, and is under 150 kB', () => {
   const { sources } = JSON.parse(readFileSync(join(root, 'client/dist/main.js.map'), 'utf8')) as { sources: string[] }

@@ -20,7 +20,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   request: 'api base yaml kubernetes',
   analyzers: 'api base yaml kubernetes objects cluster request ajv',
   'analyzers/*':
-    'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble re2js',
+    'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble re2js croner',
   rules: 'api base kubernetes analyzers',
   config: 'api base yaml kubernetes request rules minimatch',
   workspace: 'api base yaml helm installers kubernetes objects cluster request analyzers config diff',

@@ -19,6 +19,8 @@ export interface Usage extends AnswerProvenance {
   log: LogPeriod
   /** The audit policies that counted: "audit-policy.yaml", or "the audit policy that AKS published in August 2026". */
   auditPolicies?: string[]
+  /** Set if that policy is one of a cloud, and is in no file. */
+  isPolicyPublished?: true
   /** In the order of the roles and their rules. */
   permissions: PermissionUsage[]
   /** If set, no permission is unused. With 'several-installations', the list is empty. */

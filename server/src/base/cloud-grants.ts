@@ -81,3 +81,9 @@ export function hasOnlyApiMode(texts: readonly string[]): boolean | undefined {
 
 /** In a file with a grant, these say who gets it, or where. */
 export const CLOUD_MEMBER = /\barn:aws[\w-]*:iam::\S*:(?:role|user)\/[\w+=,.@-]*|\btype\W+cluster\b/
+
+/** The groups of kubelets, also on Windows and Fargate. */
+const NODE_GROUPS = ['system:bootstrappers', 'system:nodes', 'system:node-proxier', 'eks:kube-proxy-windows']
+
+export const areNodeGroups = (groups: readonly string[]): boolean =>
+  groups.length > 0 && groups.every(name => NODE_GROUPS.includes(name))

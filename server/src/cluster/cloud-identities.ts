@@ -3,7 +3,7 @@
  * AWS Controllers for Kubernetes (ACK), so there is one form for both.
  */
 
-import { EKS_API_VERSION } from '../base/cloud-grants.ts'
+import { areNodeGroups, EKS_API_VERSION } from '../base/cloud-grants.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { StructReader } from '../objects/struct-reader.ts'
 import { createReader, structAt } from '../objects/struct-reader.ts'
@@ -81,14 +81,8 @@ function readAccessEntry(object: KubernetesObject, spec: StructReader): CloudIde
 const readGroups = (owner: StructReader, key: string) =>
   owner.texts(key).map((name, index) => ({ name, path: [...owner.path, key, index] }))
 
-/** The groups of kubelets, also on Windows and Fargate. */
-const NODE_GROUPS = ['system:bootstrappers', 'system:nodes', 'system:node-proxier', 'eks:kube-proxy-windows']
-
 /** In aws-auth, such an ARN matches no session. */
 const ROLE_WITH_PATH = /:role\/[^/…]+\//
-
-export const areNodeGroups = (groups: readonly string[]): boolean =>
-  groups.length > 0 && groups.every(name => NODE_GROUPS.includes(name))
 
 function readAwsAuth(object: KubernetesObject): CloudAccess {
   const lists = ['mapRoles', 'mapUsers'].map(key => ({ key, ...readMappings(object, key) }))

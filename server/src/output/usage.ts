@@ -1,6 +1,5 @@
 /** Words the comparison of roles with an audit log, for the terminal and the editor. */
 
-import { findPublishedPolicy } from '../analyzers/audit-policy/model/published-policies.ts'
 import { formatGrantedVerbs, formatPermissionTarget, WITHOUT_CORE_GROUP } from '../analyzers/shared/permission-words.ts'
 import type { LogPeriod, PermissionUsage, Usage } from '../api/usage.ts'
 import { formatCount, formatQuantity, listFirstNames } from '../base/wording.ts'
@@ -31,13 +30,11 @@ function formatLogPeriod({ events, from, to, seconds }: LogPeriod): string {
 }
 
 /** "38 events from 2026-03-02 to 2026-03-16 (14 days), with the audit policy in audit-policy.yaml" */
-export function formatUsageHeading({ log, auditPolicies = [] }: Usage): string {
+export function formatUsageHeading({ log, auditPolicies = [], isPolicyPublished }: Usage): string {
   if (auditPolicies.length === 0) return formatLogPeriod(log)
   const names = listFirstNames(auditPolicies)
   // The title of a published policy is a phrase, and that of any other is the name of its file.
-  const prefix = ['eks', 'aks'].some(name => findPublishedPolicy(name)?.title === auditPolicies[0])
-    ? ''
-    : `the audit ${auditPolicies.length > 1 ? 'policies' : 'policy'} in `
+  const prefix = isPolicyPublished ? '' : `the audit ${auditPolicies.length > 1 ? 'policies' : 'policy'} in `
   return `${formatLogPeriod(log)}, with ${prefix}${names}`
 }
 

@@ -26,6 +26,7 @@ const KNOWN_DIFFERENCES = {
       'the list is about the configured target, and says so',
     'explain/outside-files/other-environment-names-its-files-differently':
       'only explain has a row for a copy of the account without any binding',
+    'permissions/admin-paths/shown-steps-come-first': GAP_IN_OTHER_NAMESPACE,
   },
   reach: {
     'allow/network-policy/one-policy-for-each-rule': FILES_IN_KUBE_SYSTEM,

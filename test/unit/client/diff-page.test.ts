@@ -55,7 +55,7 @@ spec:
   const [, link = '', text] = /<a ([^>]+)>db\.yaml:8<\/a> ([^<]*)/.exec(html) ?? []
   expect(text, html).toBe(`${verb} rbac of chart db`)
   expect(decodeURIComponent(link)).toContain(`["${scheme}:///project/db.yaml",{"start":{"line":7,`)
-  expect(html).toContain('<p class="notes">The chart is not in these files.</p>')
+  expect(html).toContain('<p class="notes">The address of the chart is not in these files.</p>')
 })
 
 it('names the targets of a change that was not compared if it has several', () => {

@@ -88,7 +88,7 @@ it.each<[string, Files, Files, string[]]>([
     { 'a/role.yaml': role('') },
     [
       'a/role.yaml:4 ServiceAccount shop/web, in shop - get on pods',
-      'a/role.yaml:4 ? changes Role shop/reader | kube-apiserver rejects it: it counts as missing. "whichrule check" shows the error.',
+      'a/role.yaml:4 ? changes Role shop/reader | kube-apiserver rejects it: the comparison is without it. "whichrule check" shows the error.',
     ],
   ],
   ['a removed workload', NETWORK, { 'web.yaml': null }, ['web.yaml:3 shop/web - the workload']],
@@ -244,7 +244,12 @@ it.each<[string, Files, Files, object[]]>([
     'an account that no file has',
     NETWORK,
     { 'web.yaml': pod('web').replace('spec: {', 'spec: { serviceAccountName: admin,') },
-    [{ reason: 'Pod shop/web, as ServiceAccount admin (unknown: whether that account has bindings elsewhere)' }],
+    [
+      {
+        reason:
+          'Pod shop/web, which runs as ServiceAccount admin (unknown: whether that account has bindings elsewhere)',
+      },
+    ],
   ],
   ['a syntax error', ACCESS, { 'a/binding.yaml': `${binding()}\t- "a\n` }, [{ isError: true }]],
 ])('lists what is not compared for %s', (_, before, edits, notCompared) => {

@@ -4,7 +4,6 @@ import type { IndexedRole } from '../../analyzers/rbac/model/model.ts'
 import { RBAC_GROUP } from '../../analyzers/rbac/model/names.ts'
 import type { JudgedRole } from '../../analyzers/rbac/permissions/usage/judge.ts'
 import { isManifestFileName, isTerraformFile } from '../../base/file-names.ts'
-import { blankCommentLines } from '../../installers/unevaluated-text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
@@ -91,7 +90,7 @@ const EMBEDDED_ROLE_REF = /\broleRef:(?:[^\n]*\n){0,3}?[^\n]*?\bname: *["']?([\w
 
 function mentionsRole(file: SourceFile, { model: { metadata } }: IndexedRole): boolean {
   if (!file.text().includes(metadata.name)) return false
-  const text = blankCommentLines(file.text())
+  const text = file.text().replace(/^[ \t]*(?:#|\/\/).*/gm, '')
   const patterns = isManifestFileName(file.path) ? ROLE_MENTIONS : [...ROLE_MENTIONS, EMBEDDED_ROLE_REF]
   const names = patterns.flatMap(pattern =>
     Array.from(text.matchAll(pattern), ([, name = '']) => name.replace(/\}$/, '')),

@@ -64,7 +64,7 @@ function createUsageQuery(
         isUnplaced,
         tasks: [
           ...listPossibleWorkloads(targets, built, snapshot).flatMap(workload =>
-            toRareTask(workload, evidence.spans, isUnplaced),
+            toRareTask(workload, evidence.spans, isUnplaced(workload.object)),
           ),
           ...snapshot.memo(listScheduledResources),
         ],

@@ -79,6 +79,8 @@ export function* findUsage(
     (row ? yield* findPruning({ snapshot, row, options: settings, judgeAgain }, addRange) : NO_PRUNING)
   const optional = {
     ...(auditPolicies.length > 0 && { auditPolicies }),
+    ...(auditPolicies.length > 0 &&
+      findPublishedPolicy(options.auditPolicy ?? '') && { isPolicyPublished: true as const }),
     ...(problem && { problem }),
     ...(pruning && { pruning }),
   }

@@ -1,8 +1,7 @@
 /** Writes the grants of one root module as manifests, and names those that are not evaluated. */
 
-import { EKS_API_VERSION } from '../../../base/cloud-grants.ts'
+import { areNodeGroups, EKS_API_VERSION } from '../../../base/cloud-grants.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { areNodeGroups } from '../../../cluster/cloud-identities.ts'
 import type { Origin } from '../../../helm/model/types.ts'
 import type { InstalledManifest, NamedCloudGrant } from '../../plan.ts'
 import type { HclMap, HclValue, UnknownValue } from '../hcl/values.ts'

@@ -10,7 +10,6 @@ import { readObjectMeta } from '../../../../objects/object-meta.ts'
 import { createReader, structAt } from '../../../../objects/struct-reader.ts'
 import type { LogSpan } from '../../../../request/document/log-summary.ts'
 import { displayText, PLACEHOLDER } from '../../../../yaml/placeholder.ts'
-import type { IsUnplaced } from './log-evidence.ts'
 
 /** The annotations with which Helm and Argo CD run an object at some step of an installation. */
 const HOOK_ANNOTATIONS = ['helm.sh/hook', 'argocd.argoproj.io/hook']
@@ -25,9 +24,9 @@ export interface RareTask {
   namespace: string
 }
 
-export function toRareTask(workload: Workload, spans: readonly LogSpan[], isUnplaced: IsUnplaced): RareTask[] {
+export function toRareTask(workload: Workload, spans: readonly LogSpan[], isUnplaced: boolean): RareTask[] {
   const reason = describeRareTask(workload, spans)
-  const namespace = (!isUnplaced(workload.object) && workload.metadata.namespace) || PLACEHOLDER
+  const namespace = (!isUnplaced && workload.metadata.namespace) || PLACEHOLDER
   return reason ? [{ reason, account: readWorkloadAccount(workload).account, namespace }] : []
 }
 

@@ -126,13 +126,9 @@ function findRoleDoubt({ object, model }: IndexedRole, grants: readonly Grant[])
   return grants.length === 0 ? 'no binding in these files grants the role' : undefined
 }
 
-/** Helm installs a chart in "default" if nothing names its namespace. */
+/** Helm installs a chart in "default" if nothing names its namespace. An account that is really there does not move. */
 const listUsesOfChartAccounts = (grants: readonly Grant[], log: LoggedUses): LoggedUse[] =>
-  grants.flatMap(({ bound }) =>
-    bound?.binding.object.rendered && bound.subject.namespace === 'default'
-      ? log.ofAccountName(bound.subject.name)
-      : [],
-  )
+  grants.flatMap(({ bound }) => (bound?.subject.namespace === 'default' ? log.ofAccountName(bound.subject.name) : []))
 
 /** Every namespace has the account "default", so its requests place nothing. */
 function listNamespacesOfUses(uses: readonly LoggedUse[]): string[] {
