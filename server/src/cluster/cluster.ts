@@ -10,6 +10,7 @@ import type { CloudAccess, CloudIdentity } from './cloud-identities.ts'
 import { mergeCloudAccess, readCloudAccess } from './cloud-identities.ts'
 import { findWorkloadOfPod } from './find-workload.ts'
 import type { Gap } from './gap.ts'
+import { isMeshPolicy } from './network-policy-kinds.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { hasTemplateLabels } from './pod-labels.ts'
 import { readAccessObject, readAccountWithoutToken } from './read-access.ts'
@@ -45,6 +46,7 @@ export interface ClusterPart {
   accountsWithoutToken: string[]
   tokenSecrets: AccountUse[]
   otherPolicies: OtherPolicy[]
+  meshPolicies: KubernetesObject[]
   definitions: Definition[]
   cloudAccess: CloudAccess[]
   gaps?: readonly Gap[]
@@ -80,6 +82,8 @@ export interface ManifestIndex {
   accountsWithoutToken: readonly string[]
   tokenSecrets: readonly AccountUse[]
   otherPolicies: readonly OtherPolicy[]
+  /** Istio's AuthorizationPolicies and PeerAuthentications. */
+  meshPolicies: readonly KubernetesObject[]
   definitions: readonly Definition[]
   /** The IAM roles and users that EKS lets in. */
   cloudIdentities: readonly CloudIdentity[]
@@ -125,6 +129,7 @@ export const EMPTY_PART: ClusterPart = {
   accountsWithoutToken: [],
   tokenSecrets: [],
   otherPolicies: [],
+  meshPolicies: [],
   definitions: [],
   cloudAccess: [],
   objectsToReread: [],
@@ -151,6 +156,7 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     accountsWithoutToken: objects.flatMap(object => readAccountWithoutToken(object) ?? []),
     tokenSecrets: objects.flatMap(object => readTokenSecret(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
+    meshPolicies: objects.filter(isMeshPolicy),
     definitions: objects.flatMap(readDefinitions),
     cloudAccess: objects.flatMap(object => readCloudAccess(object) ?? []),
   }
@@ -211,6 +217,7 @@ export function buildManifestIndex(
     accountsWithoutToken: collect(part => part.accountsWithoutToken),
     tokenSecrets: collect(part => part.tokenSecrets),
     otherPolicies: collect(part => part.otherPolicies),
+    meshPolicies: collect(part => part.meshPolicies),
     definitions: collect(part => part.definitions),
     cloudIdentities: mergeCloudAccess(collect(part => part.cloudAccess)),
     gaps: collect(part => part.gaps ?? []),

@@ -12,6 +12,18 @@ export const CLUSTER_WIDE_KINDS = [...ADMIN_KINDS.kinds, 'CiliumClusterwideNetwo
 
 export const NETWORK_POLICY_KINDS = ['NetworkPolicy', 'CiliumNetworkPolicy', ...CLUSTER_WIDE_KINDS]
 
+export const MESH_KINDS = ['AuthorizationPolicy', 'PeerAuthentication']
+
+/** The kinds that can decide a connection. */
+export const CONNECTION_POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...MESH_KINDS]
+
+/** Other meshes have kinds with the same names. */
+export const isMeshPolicy = ({ apiVersion = '', kind = '' }: KubernetesObject): boolean =>
+  MESH_KINDS.includes(kind) && apiVersion.startsWith('security.istio.io/')
+
+/** Istio's default for the namespace whose policies apply in all namespaces. */
+export const MESH_ROOT_NAMESPACE = 'istio-system'
+
 /** The versions whose fields are known, for the kinds that a CRD defines. New objects get the first one. */
 export const API_VERSIONS = {
   ClusterNetworkPolicy: [`${ADMIN_KINDS.group}/v1alpha2`, `${ADMIN_KINDS.group}/v1beta1`],

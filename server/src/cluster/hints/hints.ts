@@ -6,6 +6,7 @@ import type { NamedText } from '../search-scope.ts'
 import { findDefaultCilium } from './cilium.ts'
 import { findNamespaceLabels, type StatedLabel } from './namespace-labels.ts'
 import { findPodRanges, type StatedPodRange } from './pod-ranges.ts'
+import { searchText } from './search.ts'
 
 /** The first call of each function searches the files, so only call one if its result can change a verdict. */
 export interface ClusterHints {
@@ -13,6 +14,8 @@ export interface ClusterHints {
   listNamespaceLabels(): readonly StatedLabel[]
   /** The place that installs Cilium, if its ipBlocks match no nodes. */
   findCilium(): string | undefined
+  /** The namespaces that a file sets as the rootNamespace of Istio. */
+  listMeshRoots(): readonly string[]
 }
 
 export const readClusterHints = ({ listTexts = listNoTexts }: Pick<ManifestIndex, 'listTexts'>): ClusterHints =>
@@ -25,5 +28,9 @@ const createHints = memoizeByObject(
     listPodRanges: once(() => listTexts().flatMap(findPodRanges)),
     listNamespaceLabels: once(() => listTexts().flatMap(findNamespaceLabels)),
     findCilium: once(() => findDefaultCilium(listTexts())),
+    listMeshRoots: once(() => listTexts().flatMap(findMeshRoots)),
   }),
 )
+
+const findMeshRoots = (file: NamedText): string[] =>
+  searchText(file, /\brootNamespace["']? ?[:=] ?["']?/g).flatMap(({ after }) => /^[a-z\d-]+/.exec(after)?.[0] ?? [])

@@ -9,7 +9,7 @@ import type { Doubt } from '../../api/doubt.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { Versions } from '../../objects/changes.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
@@ -27,7 +27,7 @@ interface Layer {
   comparison: Comparison & Versions<readonly ChartTarget[]>
 }
 
-const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS]
+const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...CONNECTION_POLICY_KINDS]
 
 /** Returns a what-if for each set of toggles under which a file changes a policy. All files share one budget. */
 export function* flipPolicyToggles(

@@ -115,7 +115,10 @@ function lacksPorts(known: ExplanationDraft[], answers: ExplanationDraft[]): boo
  * Checks whether a connection is allowed because no policy selects the pods. The answer's `object` is then arbitrary.
  */
 const isAllowedWithoutPolicy = (answer: ExplanationDraft): boolean =>
-  answer.kind === 'network-policy' && answer.outcome.allowed === true && answer.outcome.byPolicies.length === 0
+  answer.kind === 'network-policy' &&
+  answer.outcome.allowed === true &&
+  answer.outcome.byPolicies.length === 0 &&
+  answer.outcome.mesh?.policy === undefined
 
 /** Collects the objects of the trace steps with a given result, descending only into steps with that result. */
 const listStepObjects = (steps: readonly StepDraft[], wanted: StepDraft['result']): KubernetesObject[] =>

@@ -31,7 +31,8 @@ const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
     ['network-policy'],
     `services nodes ciliumcidrgroups.cilium.io ingresses.networking.k8s.io
     httproutes.gateway.networking.k8s.io grpcroutes.gateway.networking.k8s.io
-    tlsroutes.gateway.networking.k8s.io tcproutes.gateway.networking.k8s.io ${NETWORK_POLICIES}`,
+    tlsroutes.gateway.networking.k8s.io tcproutes.gateway.networking.k8s.io
+    authorizationpolicies.security.istio.io peerauthentications.security.istio.io ${NETWORK_POLICIES}`,
   ],
   [['rbac', 'csi-driver'], 'serviceaccounts'],
   [

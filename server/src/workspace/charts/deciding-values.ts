@@ -4,7 +4,7 @@ import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Doubt } from '../../api/doubt.ts'
 import { listAnd, NAMES_LIMIT, shortenList } from '../../base/wording.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { buildCallGraph, type CallGraph, type PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import type { ChartFile, Origin, ValuesLayer } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
@@ -27,7 +27,7 @@ import type { UnknownValues } from './unknown-values.ts'
 
 type ReleaseValues = Pick<InstalledRelease, 'values' | 'unknown'> & Partial<InstalledRelease>
 
-const KIND_FAMILIES = [ROLES_AND_BINDINGS, NETWORK_POLICY_KINDS, ['CSIDriver']]
+const KIND_FAMILIES = [ROLES_AND_BINDINGS, CONNECTION_POLICY_KINDS, ['CSIDriver']]
 
 /** `place` is the file that installs the chart. */
 export function findDecidingValues(

@@ -6,7 +6,7 @@
 
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Task } from '../../base/task.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { ChartFile, Release, Rendering } from '../../helm/model/types.ts'
 import { type Chart, renderChart } from '../../helm/render/chart.ts'
 import {
@@ -24,7 +24,7 @@ export interface MissingHelpers {
   stubbedPolicies?: ReadonlyMap<ChartFile, string>
 }
 
-const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS, 'CSIDriver']
+const POLICY_KINDS = [...ROLES_AND_BINDINGS, ...CONNECTION_POLICY_KINDS, 'CSIDriver']
 
 /** Starts the output of each stub. */
 const STUB = 'zq0x-'

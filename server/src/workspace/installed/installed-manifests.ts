@@ -4,7 +4,7 @@ import { objectsOfDocument } from '../../analyzers/objects.ts'
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { EKS_API_VERSION } from '../../base/cloud-grants.ts'
 import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { InstalledManifest } from '../../installers/plan.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
@@ -19,7 +19,7 @@ import type { Project } from '../project/project.ts'
 import { type Resource, readObjectName, toResource, withRoot, withUnknownChange } from '../targets/resource.ts'
 import type { Applied } from './application.ts'
 
-const DECIDING_KINDS = [...ROLES_AND_BINDINGS, ...NETWORK_POLICY_KINDS, 'CSIDriver', 'Namespace']
+const DECIDING_KINDS = [...ROLES_AND_BINDINGS, ...CONNECTION_POLICY_KINDS, 'CSIDriver', 'Namespace']
 
 /** Such an object is a gap if it is not fully known. Any other object keeps its placeholders. */
 export const isDecidingKind = ({ kind = '' }: KubernetesObject): boolean => DECIDING_KINDS.includes(kind)

@@ -3,7 +3,7 @@
 import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { type GapInput, placeNear } from '../../cluster/gap.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { ChartFile, Release } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -74,4 +74,5 @@ export function installChart(
 }
 
 const isPolicyWithPlaceholder = ({ object }: Resource): boolean =>
-  [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS].includes(object.kind ?? '') && hasPlaceholder(object.document.text)
+  [...CONNECTION_POLICY_KINDS, ...ROLES_AND_BINDINGS].includes(object.kind ?? '') &&
+  hasPlaceholder(object.document.text)

@@ -3,12 +3,12 @@
  * with a changed object, such as the binding of a changed role.
  */
 
-import { namesLabels } from '../../analyzers/network-policy/reads.ts'
+import { isForAllNamespaces, namesLabels, readPeerNamespaces } from '../../analyzers/network-policy/reads.ts'
 import { createRoleTest, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { isAccessBinding } from '../../cluster/access.ts'
 import { type AccountUse, listAccountUses } from '../../cluster/account-use.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS, isMeshPolicy, NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload, WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
@@ -28,7 +28,8 @@ export interface DeployedObject {
 
 const isRbacObject = ({ kind = '' }: KubernetesObject): boolean => ROLES_AND_BINDINGS.includes(kind)
 
-const isNetworkPolicy = ({ kind = '' }: KubernetesObject): boolean => NETWORK_POLICY_KINDS.includes(kind)
+const isNetworkPolicy = (object: KubernetesObject): boolean =>
+  NETWORK_POLICY_KINDS.includes(object.kind ?? '') || isMeshPolicy(object)
 
 /** Whether network policies can select an object by its labels. */
 const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Namespace' || isWorkload(object)
@@ -38,7 +39,7 @@ export const listKindsForChanges = (changed: readonly DeployedObject[]): string[
   ...(changed.some(({ object }) => isRbacObject(object) || hasCloudAccess(object) || listUses(object).length > 0)
     ? ROLES_AND_BINDINGS
     : []),
-  ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
+  ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? CONNECTION_POLICY_KINDS : []),
   ...(changed.some(({ object, target }) => isNetworkPolicy(object) && target.source !== 'chart') ? WORKLOAD_KINDS : []),
 ]
 
@@ -143,8 +144,17 @@ const listWorkloads = memoizeByObject((target: Target): DeployedObject[] =>
  */
 function refersTo(policy: DeployedObject, selectable: DeployedObject): boolean {
   const { object } = selectable
+  if (isMeshPolicy(policy.object) && hasOwnNamespace(selectable) && concernsNamespace(policy.object, object))
+    return true
   if (listLabels(object).some(labels => namesLabels(policy.object, labels))) return true
   return hasOwnNamespace(selectable) && isWorkload(object) && canSelect(policy, selectable)
+}
+
+/** Istio's policies also decide by whether a source is in the mesh, and by its account. */
+function concernsNamespace(policy: KubernetesObject, object: KubernetesObject): boolean {
+  const { name, namespace } = readObjectName(object)
+  const namespaces = [readObjectName(policy).namespace, ...readPeerNamespaces(policy)]
+  return isForAllNamespaces(policy) || namespaces.includes(object.kind === 'Namespace' ? name : namespace)
 }
 
 const hasOwnNamespace = ({ object, target }: DeployedObject): boolean =>
@@ -167,6 +177,7 @@ export const serializePods = (object: KubernetesObject): string =>
       [...labels],
       ports.map(({ name, port, protocol }) => [name, port, protocol]),
       hostNetwork,
+      object.document.text.match(/^.*\bsidecar\.istio\.io\/(?:inject|\w+Ports)\b.*/gm),
       listUses(object).map(({ account, hasToken }) => [account, hasToken]),
     ]),
   )

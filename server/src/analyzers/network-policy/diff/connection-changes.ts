@@ -17,6 +17,7 @@ import { createVersionViews } from './allowed-peers.ts'
 import { buildEndClasses, type EndClass, listPoliciesOfBothVersions, type NetworkVersion } from './ends.ts'
 import { type EntryContext, mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
+import { listMeshChanges } from './istio/changes.ts'
 import { listNewHooks, listUncomparedPolicies } from './not-compared.ts'
 import { readNetworkPolicySet } from './policy-sets.ts'
 import { findRemovedNamespaces, listKeptEnds } from './removed-namespaces.ts'
@@ -69,7 +70,14 @@ export function* diffConnections(compared: Compared): Task<DiffDraft> {
   ]
   return {
     connections,
-    notCompared: [...listUncomparedPolicies(versions, changes), ...listNewHooks(compared.after.objects, changes)],
+    notCompared: [
+      ...listUncomparedPolicies(versions, changes),
+      ...listMeshChanges(
+        mapVersions(version => versions[version].cluster),
+        changes,
+      ),
+      ...listNewHooks(compared.after.objects, changes),
+    ],
     notes: notes(),
     findChangedPolicies: () => [
       ...findChangedPolicies(

@@ -1,4 +1,5 @@
 /** Lists the suggestions for the source, destination and port fields of the editor's request form. */
+
 import type { Connection, End } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
@@ -9,11 +10,11 @@ import type { Editing, RequestValue } from '../../contract/editing.ts'
 import { PROTOCOLS } from '../../shared/port-ranges.ts'
 import { apiServerPorts, isApiServer } from '../evaluate/api-server.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
+import { listServicesOfPod } from '../evaluate/endpoint.ts'
 import { matchPeers } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { resolvePolicyPort } from '../evaluate/ports.ts'
 import { resolveDestination } from '../explain/resolve-ends.ts'
-import { listServicesOfPod } from '../explain/service-port.ts'
 import type { NetworkPolicyRule } from '../model/model.ts'
 import { allPolicyRules } from '../model/parts.ts'
 import {

@@ -10,7 +10,7 @@ import type { SideDecision } from './side-decision.ts'
 
 export const TUNNEL = { protocol: 'TCP', port: 15008 } as const
 
-const MODE_LABEL = 'istio.io/dataplane-mode'
+export const MODE_LABEL = 'istio.io/dataplane-mode'
 
 /** The pod's label overrides that of its namespace. Pods with hostNetwork are never in the mesh. */
 export const isInAmbientMesh = (end: Endpoint): boolean =>

@@ -1,6 +1,6 @@
 import type { ConnectionRequest } from '../../../api/request.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
-import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
+import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../kubernetes/names.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
@@ -156,3 +156,8 @@ export const isSameAddress =
   (ip: IpAddress) =>
   (otherAddress: IpAddress): boolean =>
     ip.family === otherAddress.family && ip.value === otherAddress.value
+
+export const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestIndex): Service[] =>
+  cluster
+    .servicesIn(namespace)
+    .filter(({ selector }) => selector.size > 0 && [...selector].every(([key, value]) => labels.get(key) === value))

@@ -11,6 +11,7 @@ import {
 } from '../../contract/truth.ts'
 import { isolatesDirection } from '../model/defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model/model.ts'
+import { mayOtherPolicySelect } from './calico.ts'
 import type { Lookups } from './domains.ts'
 import { matchNamespace, matchPodLabels } from './doubts.ts'
 import type { Endpoint, PodEndpoint } from './endpoint.ts'
@@ -119,10 +120,11 @@ export function findUnevaluatedPolicy(
   index: PolicyIndex,
   side: TrafficSide,
 ): { title: string } | undefined {
-  const isForEnd = ({ sides, namespace }: OtherPolicy) =>
+  const isForEnd = (policy: OtherPolicy) =>
     end.type === 'pod' &&
-    sides.includes(side) &&
-    (namespace === undefined || namespace === end.namespace || hasPlaceholder(namespace))
+    policy.sides.includes(side) &&
+    (policy.namespace === undefined || policy.namespace === end.namespace || hasPlaceholder(policy.namespace)) &&
+    mayOtherPolicySelect(policy, end)
   // Cilium only enforces node policies if an option enables them.
   const isForNode = (indexed: IndexedPolicy) =>
     indexed.policy.extension?.isForNodes &&

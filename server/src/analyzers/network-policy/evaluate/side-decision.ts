@@ -73,7 +73,7 @@ export function combineLocations(
 }
 
 /** The same pod by name: replicas of a workload are different pods, and so are two ends "shop/*". */
-const isSamePod = (a: Endpoint, b: Endpoint): boolean =>
+export const isSamePod = (a: Endpoint, b: Endpoint): boolean =>
   a.type === 'pod' &&
   b.type === 'pod' &&
   a.podName !== undefined &&

@@ -6,6 +6,8 @@ import { formatPortRanges, joinPortRanges } from '../../shared/port-ranges.ts'
 import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import type { MeshDecision } from '../evaluate/istio/ports.ts'
+import { decideMeshPorts, TCP_PORTS } from '../evaluate/istio/ports.ts'
 import {
   EVERY_PORT,
   hasEveryPort,
@@ -14,6 +16,7 @@ import {
   type PortRange,
   type PortSet,
   subtractPorts,
+  toPortSet,
   unionOfPorts,
 } from '../evaluate/port-set.ts'
 import { decideInternetGroups } from './internet.ts'
@@ -51,23 +54,42 @@ export function evaluateAnyPort(
   const resolveAt = (protocol: Required<Connection>['protocol'], port: number) => {
     const resolved = resolveEndpoints({ ...request, protocol, port }, cluster, adjustEnd)
     const { to } = resolved
-    return isService && !service && to.type === 'pod' ? { ...resolved, to: { ...to, targetPort: undefined } } : resolved
+    const isUnknownService = isService && !service && to.type === 'pod'
+    return isUnknownService ? { ...resolved, to: { ...to, targetPort: undefined }, podPort: port } : resolved
   }
   const evaluateAt = ({ protocol, first }: PortRange<unknown>) =>
     evaluateResolvedConnection(resolveAt(protocol, first), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.
   const isForwarded = servicePorts !== undefined && declaredPorts.length > 0
-  const candidatePorts = isForwarded ? declaredPorts : protocolPorts
+  const ends = resolveAt('TCP', 0)
+  const mesh = isForwarded ? undefined : decideMeshPorts(ends.from, ends.to, cluster)
+  // Istio only filters TCP. That other ports are open says nothing about a pod that does not listen there.
+  const isOnlyTcp = mesh !== undefined && mesh.mayDeny.length > 0 && request.protocol === undefined
+  const podPorts = isOnlyTcp ? unionOfPorts([...TCP_PORTS, ...toPortSet(declaredPorts)]) : protocolPorts
+  const candidatePorts = isForwarded ? declaredPorts : podPorts
   const portVerdicts = isForwarded
     ? decideEach(declaredPorts, evaluateAt)
-    : decideWithInternet(resolveAt('TCP', 0), protocolPorts, evaluator, evaluateAt)
+    : narrowByMesh(decideWithInternet(ends, podPorts, evaluator, evaluateAt), mesh)
   const example = pickExamplePort(portVerdicts, candidatePorts, declaredPorts)
   const exampleEvaluation = evaluateAt(example)
-  const ports = describePorts(portVerdicts, candidatePorts, example, exampleEvaluation)
+  const { words, notes } = describePorts(portVerdicts, candidatePorts, example, exampleEvaluation)
   return {
     ...exampleEvaluation,
     outcome: { ...exampleEvaluation.outcome, ports: joinPortRanges(portVerdicts.allowed) },
-    ports,
+    ports: { words, notes: isOnlyTcp ? [...notes, 'Istio does not filter UDP or SCTP'] : notes },
+  }
+}
+
+function narrowByMesh(decided: Decided, mesh: MeshDecision | undefined): Decided {
+  if (!mesh) return decided
+  const allowed = subtractPorts(decided.allowed, mesh.mayDeny)
+  const open = unionOfPorts([...decided.allowed, ...decided.uncertain])
+  const isUniform = mesh.mayAllow.filter(({ protocol }) => protocol === 'TCP').length <= 1
+  return {
+    allowed,
+    uncertain: subtractPorts(intersectPorts(open, mesh.mayAllow), allowed),
+    allowedByEitherSide: open.length > 0 ? open : decided.allowedByEitherSide,
+    isUniform: decided.isUniform && isUniform,
   }
 }
 

@@ -14,6 +14,7 @@ import { formatPortRanges } from '../../shared/port-ranges.ts'
 import { apiServerPorts, dialsApiService, isApiServer } from '../evaluate/api-server.ts'
 import type { Reason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
+import { listServicesOfPod } from '../evaluate/endpoint.ts'
 import { createEvaluator, type Evaluator } from '../evaluate/evaluator.ts'
 import { locationsOfEndpoint, WORLD } from '../evaluate/locations.ts'
 import { matchPeer } from '../evaluate/peer.ts'
@@ -32,7 +33,6 @@ import type { DoubtedConnection } from './opposite-assumptions.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 import { isPrivateAddress } from './pod-addresses.ts'
 import { resolveDestination, resolveTargetPort } from './resolve-ends.ts'
-import { listServicesOfPod } from './service-port.ts'
 
 export interface OtherVerdict {
   /** The ports that would be denied. */

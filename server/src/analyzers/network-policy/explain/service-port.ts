@@ -8,6 +8,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { PROTOCOLS } from '../../shared/port-ranges.ts'
 import { API_SERVICE_PORT, isApiServer } from '../evaluate/api-server.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { listServicesOfPod } from '../evaluate/endpoint.ts'
 import { assumeTargetPort, resolveDestination, resolveTargetPort } from './resolve-ends.ts'
 
 /** A connection in one cluster, with the sentences that say how its request was read. */
@@ -131,8 +132,3 @@ function resolveServicePort(connection: ConnectionRequest, cluster: ManifestInde
 
 const listForwardedPorts = ({ services }: ManifestIndex) =>
   new Set(services.flatMap(({ ports }) => ports.flatMap(({ port, nodePort }) => [port, nodePort])))
-
-export const listServicesOfPod = ({ namespace, labels }: PodEndpoint, cluster: ManifestIndex): Service[] =>
-  cluster
-    .servicesIn(namespace)
-    .filter(({ selector }) => selector.size > 0 && [...selector].every(([key, value]) => labels.get(key) === value))

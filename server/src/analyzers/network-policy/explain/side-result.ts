@@ -29,6 +29,8 @@ export interface ResolvedConnection {
   connection: Required<Connection>
   from: Endpoint
   to: Endpoint
+  /** The port of the destination's container, also behind the mesh's tunnel. Undefined if a Service's targetPort is unknown. */
+  podPort?: number | undefined
 }
 
 /** Expands the evaluator's decision for the requested port into a result for each policy, rule, peer and port. */

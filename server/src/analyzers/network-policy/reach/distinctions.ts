@@ -1,11 +1,13 @@
+import { EMPTY_CLUSTER } from '../../../cluster/cluster.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { describeMeshRole } from '../evaluate/istio/check.ts'
 import { withCiliumLabels } from '../evaluate/peer.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
-import { selectPolicies } from '../evaluate/selection.ts'
+import { findUnevaluatedPolicy, SIDES, selectPolicies } from '../evaluate/selection.ts'
 import { listSourceReplacingServices } from '../explain/other-verdicts.ts'
 import type { NetworkPolicyRule } from '../model/model.ts'
 
@@ -22,9 +24,14 @@ export interface Distinctions {
 
 /**
  * Collects the labels and port names that the policies use. Pods that agree on these get the same `key`, and are
- * evaluated only once. For example, the label "version" is ignored if no selector mentions it.
+ * evaluated only once. For example, the label "version" is ignored if no selector mentions it. With a cluster, Istio's
+ * policies count too.
  */
-export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
+export function findPodDistinctions(
+  pods: readonly PodEndpoint[],
+  index: PolicyIndex,
+  cluster = EMPTY_CLUSTER,
+): Distinctions {
   const namespaces = new Set(pods.map(({ namespace }) => namespace))
   const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.adminAndCiliumPolicies].map(
     ({ policy }) => policy,
@@ -67,6 +74,8 @@ export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyI
         distinguishingTitle,
         flags,
         admitsBlocks && pod.doubtedIn && listSourceReplacingServices(pod, pod.doubtedIn),
+        index.others.length > 0 && SIDES.map(side => findUnevaluatedPolicy(pod, index, side)?.title),
+        cluster.meshPolicies.length > 0 && describeMeshRole(pod, cluster),
       ])
     },
     openKeys(pod) {

@@ -10,6 +10,7 @@ import { type AddressGroup, groupAddressesByRules } from '../analysis/address-gr
 import { API_SERVER } from '../evaluate/api-server.ts'
 import type { AddressEndpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import { decideMeshPorts } from '../evaluate/istio/ports.ts'
 import { OTHER_NODES } from '../evaluate/named-ends.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { subtractPorts, toPortSet, unionOfPorts } from '../evaluate/port-set.ts'
@@ -48,11 +49,17 @@ export function createOutsideVerdicts(
       const { from, to } = endsWith(example)
       const numberSide = (each: TrafficSide) =>
         sides.numberSide(each, (each === side && doubt(example)) || evaluator.side(each, from, to))
+      // An example does not stand for its range in Istio's ipBlocks.
+      const mesh = decideMeshPorts(
+        side === 'ingress' ? { ...example, title, ip: undefined } : from,
+        to,
+        context.cluster,
+      )
       return {
         title,
         ranges,
         ...(example.requestName !== undefined && { requestName: example.requestName }),
-        verdict: verdicts.numberOf(numberSide('egress'), numberSide('ingress')),
+        verdict: verdicts.numberOf(numberSide('egress'), sides.addMesh(numberSide('ingress'), mesh)),
       }
     })
   }

@@ -3,6 +3,7 @@ import { flatMapTask, type Task } from '../../../base/task.ts'
 import { isInAmbientMesh, isTunneled, throughTunnel } from '../evaluate/ambient-mesh.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
+import { createMeshDecisions } from './istio/ingress.ts'
 import { createOutsideVerdicts, type ReachContext } from './outside.ts'
 import type { PodClass } from './pod-classes.ts'
 import { isCertainDenial } from './verdicts.ts'
@@ -30,10 +31,12 @@ export function* evaluateClassPairs(
   context: ReachContext,
 ): Task<Pairs> {
   const { evaluator, sides, verdicts } = context
+  const decideMesh = createMeshDecisions(context.cluster)
   const isInMesh = classes.some(({ pod }) => isInAmbientMesh(pod))
   const numberSide = (side: TrafficSide) => (from: Endpoint, to: Endpoint) => {
     const decision = evaluator.side(side, from, to)
-    return sides.numberSide(side, isInMesh && isTunneled(from, to) ? throughTunnel(decision) : decision)
+    const numbered = sides.numberSide(side, isInMesh && isTunneled(from, to) ? throughTunnel(decision) : decision)
+    return side === 'ingress' ? sides.addMesh(numbered, decideMesh(from, to)) : numbered
   }
   const [egress, ingress] = [numberSide('egress'), numberSide('ingress')]
   const verdictOf = (from: Endpoint, to: Endpoint) => verdicts.numberOf(egress(from, to), ingress(from, to))

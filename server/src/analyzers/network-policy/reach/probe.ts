@@ -7,6 +7,7 @@ import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { API_SERVER } from '../evaluate/api-server.ts'
 import type { AddressEndpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
+import { decideMeshPorts } from '../evaluate/istio/ports.ts'
 import { listNamedAddressEnds, OTHER_NODES } from '../evaluate/named-ends.ts'
 import { directionOfSide, type TrafficSide } from '../evaluate/selection.ts'
 import { rulesForDirection } from '../model/model.ts'
@@ -43,7 +44,7 @@ export function probeConnections(probe: Probe, furtherPods: readonly PodEndpoint
   const [sides, table] = [createSideTable(), createVerdictTable(true)]
   const getClasses = once(() => {
     const pods = [...probe.pods, ...furtherPods].map(probe.addDoubts)
-    return classifyPods(pods, findPodDistinctions(pods, evaluator.index))
+    return classifyPods(pods, findPodDistinctions(pods, evaluator.index, probe.cluster))
   })
   const getPairs = once(() => runSync(evaluateClassPairs(getClasses(), 0, { ...probe, sides, verdicts: table })))
   return {
@@ -61,7 +62,8 @@ export function probeConnections(probe: Probe, furtherPods: readonly PodEndpoint
       if (!pod) return undefined
       const [from, to] = side === 'egress' ? [pod, named] : [named, pod]
       const numberSide = (each: TrafficSide) => sides.numberSide(each, evaluator.side(each, from, to))
-      return table.verdicts[table.numberOf(numberSide('egress'), numberSide('ingress'))]
+      const ingress = sides.addMesh(numberSide('ingress'), decideMeshPorts(from, to, probe.cluster))
+      return table.verdicts[table.numberOf(numberSide('egress'), ingress)]
     },
   }
 }

@@ -48,7 +48,7 @@ export function* computeNetworkReach(
   const pods = [...members.map(({ pod }) => pod), ...placeholders.map(({ pod }) => withUnselectedAccount(pod))].map(
     addDoubts,
   )
-  const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
+  const podClasses = classifyPods(pods, findPodDistinctions(pods, index, cluster))
   const memberClasses = podClasses.slice(0, members.length)
   const columnCount = members.length + new Set(podClasses).size - new Set(memberClasses).size
   const affordableCount = Math.min(requestedCount, Math.ceil(INPUT_LIMITS.reachPairs / columnCount))

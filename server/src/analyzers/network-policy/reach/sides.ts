@@ -3,14 +3,24 @@ import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { ReachDraft } from '../../contract/reach.ts'
 import { hasConditions, holdsAsWritten } from '../../contract/truth.ts'
-import { type Reason, truthOfReason, uncertainPorts } from '../evaluate/decision.ts'
+import { combineSides, type Reason, truthOfReason, uncertainPorts } from '../evaluate/decision.ts'
 import { mayContainPods } from '../evaluate/doubts.ts'
+import type { AllowingMeshRule, MeshDecision } from '../evaluate/istio/ports.ts'
 import { parseValidParts } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
-import { EVERY_PORT, hasEveryPort, type PortSet, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
+import {
+  EVERY_PORT,
+  hasEveryPort,
+  intersectPorts,
+  type PortSet,
+  subtractPorts,
+  toPortSet,
+  unionOfPorts,
+} from '../evaluate/port-set.ts'
 import { directionOfSide, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
+import type { MeshPolicy, MeshRule } from '../model/istio/read.ts'
 import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model/model.ts'
 
 /** A side's decision in which policies and rules are table indexes. Interned: equal results are the same object. */
@@ -31,6 +41,8 @@ export interface Sides extends Pick<ReachDraft, 'policies' | 'rules'> {
    */
   numberPolicies(side: TrafficSide, selected: readonly SelectedPolicy[]): number[]
   numberSide(side: TrafficSide, decision: SideDecision): NumberedSide
+  /** Narrows an ingress side to the ports that Istio also allows. */
+  addMesh(ingress: NumberedSide, mesh: MeshDecision | undefined): NumberedSide
   /** Whether a numbered policy has a range that the address of a pod can be in. */
   hasBlocks(): boolean
 }
@@ -49,7 +61,11 @@ export function createSideTable(): Sides {
     hasBlocks: false,
   }
   const bySide = { egress: createCachedNumbering(tables, 'egress'), ingress: createCachedNumbering(tables, 'ingress') }
+  const withMesh = memoize((mesh: MeshDecision) =>
+    memoize((ingress: NumberedSide) => narrowSide(tables, ingress, mesh)),
+  )
   return {
+    addMesh: (ingress, mesh) => (mesh && !isClosed(ingress) ? withMesh(mesh)(ingress) : ingress),
     policies: tables.policies,
     rules: tables.rules,
     numberPolicies: (side, selected) => bySide[side].numberPolicies(selected),
@@ -60,8 +76,8 @@ export function createSideTable(): Sides {
 
 /** The state behind `Sides`, which grows as decisions are numbered. */
 interface Tables extends Pick<Sides, 'policies' | 'rules'> {
-  policyNumbers: Map<IndexedPolicy, number>
-  ruleNumbers: Map<NetworkPolicyRule | undefined, number>
+  policyNumbers: Map<IndexedPolicy | MeshPolicy, number>
+  ruleNumbers: Map<NetworkPolicyRule | MeshRule | undefined, number>
   internedSides: Map<string, NumberedSide>
   hasBlocks: boolean
 }
@@ -136,6 +152,37 @@ function numberDecision(tables: Tables, decision: SideDecision, isolatingPolicyI
     ports,
     decision,
     unnamed: briefSide,
+  })
+}
+
+function narrowSide(tables: Tables, { result, ports, decision }: NumberedSide, mesh: MeshDecision): NumberedSide {
+  const { policies, policyNumbers, rules, ruleNumbers } = tables
+  const numberMeshPolicy = (policy: MeshPolicy) => {
+    const { title, object } = policy
+    const add = () => policies.push({ title, kind: object.kind ?? '', object, at: atValue(object.path) }) - 1
+    return policyNumbers.get(policy) ?? getOrAdd(policyNumbers, policy, add())
+  }
+  const numberRule = ({ policy, rule }: AllowingMeshRule) => {
+    const entry = { policy: numberMeshPolicy(policy), direction: 'ingress' as const, index: rule.index }
+    return ruleNumbers.get(rule) ?? getOrAdd(ruleNumbers, rule, rules.push({ ...entry, at: atEntry(rule.path) }) - 1)
+  }
+  const narrowed = {
+    ...decision,
+    ...combineSides(decision, { mayAllow: toPortSet(mesh.mayAllow), mayDeny: mesh.mayDeny }),
+  }
+  const meshPorts = mesh.mayAllow.map(range => ({ ...range, reasons: range.reasons.map(numberRule) }))
+  const allowedPorts = intersectPorts(ports, meshPorts)
+  const isUncertain = uncertainPorts(narrowed).length > 0
+  const dependsOn = isUncertain ? (result.dependsOn ?? mesh.dependsOn) : undefined
+  return internSide(tables, {
+    result: {
+      allowed: result.allowed === 'depends' ? 'depends' : classifyPortCoverage(allowedPorts),
+      why: result.why === 'unselected' ? 'policies' : result.why,
+      policies: [...result.policies, ...mesh.denying.map(numberMeshPolicy)],
+      ...(dependsOn !== undefined && { dependsOn }),
+    },
+    ports: allowedPorts,
+    decision: narrowed,
   })
 }
 
@@ -228,3 +275,5 @@ export const toReachPorts = <Reason>(
   set: PortSet<Reason>,
   rulesOf: (reasons: readonly Reason[]) => number[],
 ): ReachPorts[] => set.map(({ protocol, first, last, reasons }) => ({ protocol, first, last, rules: rulesOf(reasons) }))
+
+const isClosed = ({ decision }: NumberedSide): boolean => decision.mayAllow.length === 0

@@ -4,7 +4,7 @@ import type { Compared, UnseenPods } from '../../../analyzers/contract/diff.ts'
 import { folderOfPath, isManifestFileName } from '../../../base/file-names.ts'
 import { once } from '../../../base/memoize.ts'
 import { destinationOf, type Gap, remoteSourceOf } from '../../../cluster/gap.ts'
-import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { CONNECTION_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { groupOfApiVersion, isWorkload } from '../../../cluster/pod-places.ts'
 import { RELEASE_KEYS } from '../../../kubernetes/names.ts'
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
@@ -115,7 +115,8 @@ function listCustomResources(version: Version, { snapshots, comparison, objects 
       file.objects().length === 0 && file.text().includes('apiVersion') ? wholeFile(file).objects() : [],
     )
   return [...objects[version], ...skipped].filter(
-    object => isCustomResource(object) && !NETWORK_POLICY_KINDS.includes(object.kind ?? '') && !deployerKindOf(object),
+    object =>
+      isCustomResource(object) && !CONNECTION_POLICY_KINDS.includes(object.kind ?? '') && !deployerKindOf(object),
   )
 }
 

@@ -6,7 +6,7 @@
 import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
 import { CLOUD_GRANT } from '../../../base/cloud-grants.ts'
 import { maskImages } from '../../../base/mask-images.ts'
-import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { isMeshPolicy, NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { findPodPath, groupOfApiVersion } from '../../../cluster/pod-places.ts'
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import { INSTALLER_ANNOTATION } from '../../../objects/installer-annotations.ts'
@@ -63,7 +63,7 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
   const { kind = '' } = object
   if (kind === 'CustomResourceDefinition' || object.document.problems.length > 0) return []
   const [access] = getClusterPart(object).cloudAccess
-  if (access && kind !== 'ConfigMap') return []
+  if ((access && kind !== 'ConfigMap') || isMeshPolicy(object)) return []
   if (object.apiVersion?.startsWith('eksctl.io/'))
     return listFields(object).flatMap(field => (EKSCTL_GRANT.test(field.name) ? { ...field, countsIf: ['added'] } : []))
   const fields = listFields(object).filter(

@@ -1,12 +1,11 @@
 /** Says for each kind of request which outside policies can matter. Only the documents whose text fits are parsed. */
 
 import type { Participant } from '../../../analyzers/contract/reads.ts'
-import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
+import { canSelectLabels, isForAllNamespaces, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { createRoleTest, readRoleName } from '../../../analyzers/rbac/reads.ts'
 import { CHART_FILE } from '../../../base/file-names.ts'
 import { memoize, once } from '../../../base/memoize.ts'
-import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
-import { isNamespaced } from '../../../objects/applied-to.ts'
+import { isMeshPolicy, NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isYamlPath } from '../../dependents/references.ts'
@@ -73,8 +72,8 @@ export function createNetworkFinder<T>({
     return query.participants.some(({ namespace = '' }) => namespace !== '' && words.includes(namespace))
   }
   function canApply(policy: KubernetesObject, path: string): boolean {
-    if (!NETWORK_POLICY_KINDS.includes(policy.kind ?? '')) return false
-    if (!isNamespaced(policy)) return true
+    if (!NETWORK_POLICY_KINDS.includes(policy.kind ?? '') && !isMeshPolicy(policy)) return false
+    if (isForAllNamespaces(policy)) return true
     const selects = (end: EndPods) =>
       end.labels.length === 0 || end.labels.some(labels => canSelectLabels(policy, labels))
     const namespace = readObjectName(policy).namespace || surroundings.namespaceOf(path)
@@ -90,7 +89,7 @@ export function createNetworkFinder<T>({
     return chart === undefined ? builders.length === 0 : Boolean(namespace) && hasNamespaceInValues(chart)
   }
   return {
-    isMentioned: text => text.includes('NetworkPolicy'),
+    isMentioned: text => text.includes('NetworkPolicy') || text.includes('security.istio.io/'),
     listNeededFiles: (policy, file) => (canApply(policy, file.path) ? [file] : []),
   }
 }

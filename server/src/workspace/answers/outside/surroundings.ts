@@ -103,7 +103,7 @@ export const splitDocuments = (text: string): string[] =>
 
 /** Policies, their ends, and what installs them or holds their values. */
 const READ_KIND =
-  /(?:Policy|Role|Binding|Account|Namespace|Service|Set|List|ConfigMap|Secret|Kustomization|Component|Transformer|Release|Application|Repository|Instance|Group)$/
+  /(?:Policy|PeerAuthentication|Role|Binding|Account|Namespace|Service|Set|List|ConfigMap|Secret|Kustomization|Component|Transformer|Release|Application|Repository|Instance|Group)$/
 
 export const readKind = (document: string): string | undefined => /^kind: *["']?(\w+)/m.exec(document)?.[1]
 

@@ -17,7 +17,7 @@ import { formatNamespaceMismatch, formatPodMismatch } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS } from './rule-step.ts'
 import { formatPolicyRank, formatSide, listDenyingPolicies, policyAllows } from './side-words.ts'
 
-const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
+export const VERDICT_RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
 /**
  * Builds the trace step for one side, with its policies as children. In the unordered NetworkPolicy tier, the deciding
@@ -54,7 +54,7 @@ export function buildSideStep(
     // Without a policy, the step is about the pod's labels.
     role: policies.length > 0 ? 'group' : 'rule',
     label: sideTitle(sideResult),
-    result: RESULTS[verdict],
+    result: VERDICT_RESULTS[verdict],
     reason: reasonOf(sideResult),
     ...sidePlace(decidingPolicy ?? policies[0], sideResult, fallbackObject),
     ...(steps.length > 0 && { steps }),

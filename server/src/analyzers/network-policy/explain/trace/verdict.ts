@@ -1,12 +1,14 @@
 import type { Connection } from '../../../../api/request.ts'
-import { capitalize } from '../../../../base/wording.ts'
+import { capitalize, listAnd } from '../../../../base/wording.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { NODE } from '../../../../request/line/well-known-ends.ts'
 import type { Reason } from '../../../contract/explanation.ts'
+import { withNotes } from '../../../contract/explanation.ts'
 import { formatConditions } from '../../../contract/truth.ts'
 import { leadWithUnknownNames, type UnknownName, withUnknownNames } from '../../../shared/unknown-names.ts'
 import type { NetworkPolicyRule } from '../../model/model.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
+import { describeMeshVerdict } from '../istio/words.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
@@ -94,7 +96,7 @@ export function describeConnectionVerdict(
       .filter(assumption => assumption !== 'node-local' || side.why !== 'node-local' || !isAboutNode)
       .map(assumption => formatAssumption(assumption, side)),
   )
-  const reason = {
+  const networkReason = {
     text,
     notes: [
       ...details,
@@ -107,9 +109,44 @@ export function describeConnectionVerdict(
     ...(conditions.length > 0 &&
       !isUndecidable && { outcomeIf: ports ? `is ${likelyVerdict} on ${ports.words}` : `is ${likelyVerdict}` }),
   }
+  const reason = addMeshReason(networkReason, { evaluated, conditions: caseConditions }, cluster)
   if (decides) return leadWithUnknownNames(reason, unknownEnds, suggestedRequest)
   const labelsSuffix = `; ${unknownEnds.length > 1 ? 'their' : 'its'} labels do not matter`
   return withUnknownNames(reason, unknownEnds, suggestedRequest, labelsSuffix)
+}
+
+/** Whether the reason of an answer is about Istio, and not about the network policies. */
+export function isDecidedByMesh({ mesh, egress, ingress }: EvaluatedConnection): boolean {
+  const sides = [egress, ingress]
+  if (!mesh || sides.some(({ verdict }) => verdict === 'denied')) return false
+  if (mesh.verdict === 'denied') return true
+  if (sides.some(({ verdict }) => verdict === 'depends')) return false
+  return (
+    mesh.verdict === 'depends' || (mesh.shown.cause.type !== 'open' && sides.every(({ why }) => why !== 'policies'))
+  )
+}
+
+function addMeshReason(reason: Reason, { evaluated, conditions }: ShownCase, cluster: ManifestIndex): Reason {
+  const { mesh, ports, outcome } = evaluated
+  if (!mesh) return reason
+  const meshReason = describeMeshVerdict(mesh, cluster)
+  if (!isDecidedByMesh(evaluated)) {
+    if (mesh.verdict === 'denied') return withNotes(reason, meshReason.text)
+    if (mesh.verdict === 'depends' && outcome.allowed !== false)
+      return withNotes(
+        reason,
+        `Istio's verdict also depends on ${listAnd([...new Set(mesh.conditions.map(({ on }) => on))])}`,
+      )
+    return mesh.shown.cause.type === 'rule' && outcome.allowed !== false ? withNotes(reason, meshReason.text) : reason
+  }
+  const allConditions = [...conditions, ...(meshReason.conditions ?? [])]
+  const { likely } = mesh.shown
+  return {
+    text: meshReason.text,
+    notes: [...(meshReason.notes ?? []), ...(mesh.verdict === 'allowed' ? (reason.notes ?? []) : (ports?.notes ?? []))],
+    conditions: allConditions,
+    ...(allConditions.length > 0 && likely && { outcomeIf: ports ? `is ${likely} on ${ports.words}` : `is ${likely}` }),
+  }
 }
 
 /** Returns notes on a side's Pass rules, and on a matching rule whose layer 7 filters are not evaluated. */

@@ -1,0 +1,68 @@
+/** Lists the changes that can change Istio's verdicts. They are not compared. */
+
+import type { Doubt } from '../../../../api/doubt.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
+import { formatNamespacedName } from '../../../../objects/applied-to.ts'
+import { type ObjectChanges, VERSIONS, type Versions } from '../../../../objects/changes.ts'
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import { nodeAt } from '../../../../yaml/locate.ts'
+import { nodeToValue } from '../../../../yaml/value.ts'
+import type { OmissionDraft } from '../../../contract/diff.ts'
+import { createPodEndpoint, type PodEndpoint } from '../../evaluate/endpoint.ts'
+import { describeMeshRole } from '../../evaluate/istio/check.ts'
+import { endpointOfWorkload } from '../../explain/resolve-ends.ts'
+import { listMeshFields, readMeshPolicy } from '../../model/istio/read.ts'
+
+const NOT_EVALUATED: Doubt = { why: 'not-evaluated', about: "changes for Istio's policies" }
+
+export function listMeshChanges(clusters: Versions<ManifestIndex>, changes: ObjectChanges): OmissionDraft[] {
+  const report = (subject: string, version: 'before' | 'after', object: KubernetesObject, path = object.path) => ({
+    subject,
+    ...NOT_EVALUATED,
+    cause: changes.causes([{ version, object, path }])[0],
+  })
+  const policies = VERSIONS.flatMap(version =>
+    clusters[version].meshPolicies
+      .filter(object => {
+        const counterpart = changes.counterpart(version, object)
+        return !counterpart || (version === 'after' && serialize(object) !== serialize(counterpart))
+      })
+      .map(object => report(readMeshPolicy(object).title, version, object)),
+  )
+  const { before, after } = clusters
+  if (after.meshPolicies.length === 0) return policies
+  const isChanged = ({ object }: { object: KubernetesObject }) => changes.isChanged('after', object)
+  const workloads = after.workloads.filter(isChanged).filter(workload => {
+    const former = before.workloads.find(({ object }) => object === changes.counterpart('after', workload.object))
+    return former && differInMesh(endpointOfWorkload(former, after), endpointOfWorkload(workload, after), after)
+  })
+  const namespaces = [...new Set([...before.namespaces.keys(), ...after.namespaces.keys()])].flatMap(name => {
+    const version = after.namespaces.has(name) ? 'after' : 'before'
+    const { object } = clusters[version].namespaces.get(name) ?? {}
+    const hasOtherRole = differInMesh(createAnyPod(name, before), createAnyPod(name, after), after)
+    const hadPods = before.namespaces.has(name) || before.workloadsIn(name).length > 0
+    const hasPods = after.namespaces.has(name) || after.workloadsIn(name).length > 0
+    return object && hasOtherRole && hadPods && hasPods ? report(`Namespace ${name}`, version, object) : []
+  })
+  const titleOf = ({ kind, namespace, name }: Workload) => `${kind} ${formatNamespacedName(namespace, name)}`
+  return [...policies, ...namespaces, ...workloads.map(workload => report(titleOf(workload), 'after', workload.object))]
+}
+
+/** Other labels and annotations decide nothing. */
+const serialize = (object: KubernetesObject): string =>
+  JSON.stringify([readMeshPolicy(object).action, nodeToValue(nodeAt(object.root, [...object.path, 'spec']))])
+
+const createAnyPod = (namespace: string, cluster: ManifestIndex): PodEndpoint =>
+  createPodEndpoint({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels: new Map(), ports: [] })
+
+function differInMesh(before: PodEndpoint, after: PodEndpoint, cluster: ManifestIndex): boolean {
+  const namesAccounts = cluster.meshPolicies
+    .flatMap(object => readMeshPolicy(object).rules.flatMap(listMeshFields))
+    .some(({ attribute }) => attribute === 'source.principal' || attribute === 'source.serviceAccount')
+  const [a, b] = [before, after].map(pod => {
+    const { account, ...role } = describeMeshRole(pod, cluster)
+    return JSON.stringify([role, namesAccounts && account])
+  })
+  return a !== b
+}

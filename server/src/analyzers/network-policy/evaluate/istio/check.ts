@@ -1,0 +1,236 @@
+/**
+ * Istio's check at the destination of a TCP connection. It is evaluated for each reading of what the files leave open, such as
+ * whether a namespace is in the mesh. A verdict needs all readings to agree.
+ */
+
+import { readWorkloadAccount } from '../../../../cluster/account-use.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { listWorkloadsWithLabels } from '../../../../cluster/find-workload.ts'
+import { formatNamespacedName } from '../../../../objects/applied-to.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
+import { type Condition, holdsOnlyIf } from '../../../contract/truth.ts'
+import { listMeshFields } from '../../model/istio/read.ts'
+import type { Verdict } from '../decision.ts'
+import type { Endpoint, PodEndpoint } from '../endpoint.ts'
+import { locationsOfEndpoint } from '../locations.ts'
+import { isSamePod } from '../side-decision.ts'
+import { type Authorization, authorize, decideAs, leaveOpen } from './authorize.ts'
+import type { UnknownEnrollment } from './enrollment.ts'
+import {
+  bypassesInbound,
+  bypassesOutbound,
+  findProxy,
+  listAnnotatedPorts,
+  listTrafficAnnotations,
+  type MeshProxy,
+} from './enrollment.ts'
+import type { Identity, MeshConnection } from './match.ts'
+import { findPodPolicies, GATEWAY_LABEL, listMtlsModes, type PodPolicies } from './policies.ts'
+
+/** One reading, with its result. */
+export interface MeshReading extends Authorization {
+  connection: MeshConnection
+  /** Why the source has no identity. */
+  plaintext: 'outside' | 'without mTLS' | undefined
+  /** The facts that distinguish this reading from the others. */
+  assumed: readonly Condition[]
+}
+
+export interface MeshResult {
+  verdict: Verdict
+  to: PodEndpoint
+  /** The likeliest reading, in which both ends are in the mesh. */
+  shown: MeshReading
+  /** The conditions under which `shown.likely` is the verdict. */
+  conditions: readonly Condition[]
+}
+
+/** Without a port, the destination's Service forwards to an unknown one. Returns undefined if Istio has no say. */
+export function checkMesh(
+  from: Endpoint,
+  to: Endpoint,
+  port: number | undefined,
+  cluster: ManifestIndex,
+): MeshResult | undefined {
+  if (to.type !== 'pod' || !findPodPolicies(to, cluster) || isSamePod(from, to)) return undefined
+  const pods = listAnsweringPods(to, cluster)
+  const readings = pods.flatMap(pod => {
+    const ports = port === undefined ? listDistinctPorts(from, pod, cluster) : [port]
+    return ports.flatMap(podPort =>
+      listReadings({ from, to: pod, port: podPort, cluster }, [
+        ...(pods.length > 1 ? holdsOnlyIf(`which pod of ${to.title} answers`, `${pod.title} answers`) : []),
+        ...(ports.length > 1 ? holdsOnlyIf(`the port of ${to.title}`, `it arrives on port ${podPort}`) : []),
+      ]),
+    )
+  })
+  const [shown] = readings
+  if (!shown) return undefined
+  const isUnanimous = readings.every(({ verdict }) => verdict === shown.verdict)
+  const conditions = [...findDecidingFacts(shown, readings), ...shown.conditions]
+  return { verdict: isUnanimous ? shown.verdict : 'depends', to, shown, conditions }
+}
+
+/** Finds the facts of the shown reading whose opposite gives another verdict. Single facts come before combinations. */
+function findDecidingFacts(shown: MeshReading, readings: readonly MeshReading[]): readonly Condition[] {
+  const differences = readings
+    .filter(({ verdict }) => verdict !== shown.verdict && verdict !== shown.likely)
+    .map(({ assumed }) => shown.assumed.filter(fact => !assumed.some(otherFact => otherFact.holds() === fact.holds())))
+  const single = differences.filter(facts => facts.length === 1).flat()
+  return single.length > 0 ? shown.assumed.filter(fact => single.includes(fact)) : (differences[0] ?? [])
+}
+
+/** A Service with several workloads resolves to one end with only the labels of its selector. */
+function listAnsweringPods(to: PodEndpoint, cluster: ManifestIndex): PodEndpoint[] {
+  const isService = to.unknown && to.labels.size > 0
+  const workloads = isService ? listWorkloadsWithLabels(cluster.workloadsIn(to.namespace), to.labels) : []
+  if (workloads.length === 0) return [to]
+  return workloads.map(workload => {
+    const { labels, hostNetwork, namespace, name } = workload
+    return { ...to, title: formatNamespacedName(namespace, name), labels, hostNetwork, workload, unknown: false }
+  })
+}
+
+/** The port that stands for those that nothing names. It is not a valid port. */
+export const OTHER_PORT = 0
+
+/** Lists the ports for which the result can differ from that of `OTHER_PORT`, followed by that one. */
+export function listDistinctPorts(from: Endpoint, to: PodEndpoint, cluster: ManifestIndex): number[] {
+  const named = listAnsweringPods(to, cluster).flatMap(pod => {
+    const { authorizations = [], authentications = [] } = findPodPolicies(pod, cluster) ?? {}
+    const inRules = authorizations
+      .flatMap(({ policy }) => policy.rules.flatMap(listMeshFields))
+      .flatMap(({ attribute, values }) => (attribute === 'destination.port' ? values : []))
+    const withModes = authentications.flatMap(({ policy }) => [...policy.modes.keys()])
+    return [...[...inRules, ...withModes].map(Number), ...listAnnotatedPorts(from, pod)]
+  })
+  return [...new Set(named.filter(port => Number.isInteger(port) && port > 0 && port < 65536)), OTHER_PORT]
+}
+
+interface Ends {
+  from: Endpoint
+  to: PodEndpoint
+  port: number
+  cluster: ManifestIndex
+}
+
+/** One possibility, and the facts that make it the real one. */
+interface Option<T> {
+  value: T
+  assumed: readonly Condition[]
+}
+
+function listReadings(ends: Ends, assumed: readonly Condition[]): MeshReading[] {
+  const { from, to, port, cluster } = ends
+  const policies = findPodPolicies(to, cluster) ?? NO_POLICIES
+  return listProxies(ends).flatMap(({ value: proxies, assumed: enrollment }) => {
+    const isKubelet = locationsOfEndpoint(from).every(location => location === 'host')
+    const isBypassed = proxies.to === 'sidecar' && bypassesInbound(to, port)
+    const connection = { from, port, identity: undefined, isZtunnel: proxies.to === 'ztunnel' }
+    const cause = { type: isBypassed ? 'bypassed' : 'no-proxy' } as const
+    const unchecked = { ...decideAs('allowed', cause), policies: [], connection, plaintext: undefined }
+    const readings =
+      proxies.to === 'none' || isBypassed
+        ? [{ ...unchecked, assumed: [] }]
+        : listCheckedReadings(ends, proxies, policies).map(reading =>
+            isKubelet ? { ...reading, assumed: [...NO_PROBE, ...reading.assumed] } : reading,
+          )
+    // Istio lets the kubelet's health probes pass.
+    return [...readings, ...(isKubelet ? [{ ...unchecked, assumed: [] }] : [])].map(reading => ({
+      ...reading,
+      assumed: [...assumed, ...enrollment, ...reading.assumed],
+    }))
+  })
+}
+
+const NO_POLICIES: PodPolicies = { authorizations: [], authentications: [], targeting: [], hasWaypoint: false }
+
+const NO_PROBE = holdsOnlyIf('whether it is a health probe', 'it is not a health probe')
+
+type Proxies = Record<'from' | 'to', MeshProxy>
+
+/** Two pods whose namespace decides get the same proxy. */
+function listProxies({ from, to, cluster }: Ends): Option<Proxies>[] {
+  const [source, destination] = [findProxy(from, cluster), findProxy(to, cluster)]
+  const listOptions = (proxy: typeof source): Option<MeshProxy>[] => {
+    if (typeof proxy === 'string') return [{ value: proxy, assumed: [] }]
+    const assume = (state: string) => holdsOnlyIf(formatEnrollmentFact(proxy), `${proxy.subject} is ${state} the mesh`)
+    return [
+      { value: 'sidecar', assumed: assume('in') },
+      { value: 'none', assumed: assume('outside') },
+    ]
+  }
+  const isShared =
+    typeof source !== 'string' && typeof destination !== 'string' && source.subject === destination.subject
+  return listOptions(destination).flatMap(atDestination =>
+    (isShared ? [{ ...atDestination, assumed: [] }] : listOptions(source)).map(atSource => ({
+      value: { from: atSource.value, to: atDestination.value },
+      assumed: [...atDestination.assumed, ...atSource.assumed],
+    })),
+  )
+}
+
+export const formatEnrollmentFact = ({ subject }: UnknownEnrollment): string => `whether ${subject} is in the mesh`
+
+function listCheckedReadings({ from, to, port }: Ends, proxies: Proxies, policies: PodPolicies): MeshReading[] {
+  const isZtunnel = proxies.to === 'ztunnel'
+  const isOutside = proxies.from === 'none' || (proxies.from === 'sidecar' && bypassesOutbound(from, port))
+  const modes = proxies.to === 'gateway' ? [GATEWAY_MODE] : listMtlsModes(policies, to, port)
+  const direct = modes.map(({ mode, policy, conditions }): MeshReading => {
+    // ztunnel always uses mTLS within the mesh.
+    const isDisabled = mode === 'DISABLE' && !isZtunnel
+    const withinMesh = isDisabled ? 'without mTLS' : undefined
+    const plaintext = isOutside ? 'outside' : withinMesh
+    const connection = { from, port, isZtunnel, identity: plaintext ? undefined : readIdentity(from) }
+    const authorization =
+      mode === 'STRICT' && isOutside && policy
+        ? { ...decideAs('denied', { type: 'strict', policy }), policies: [] }
+        : authorize(policies.authorizations, connection)
+    return { ...authorization, connection, plaintext, assumed: conditions }
+  })
+  const mayUseWaypoint = !isOutside && (policies.hasWaypoint || (isZtunnel && policies.targeting.length > 0))
+  const isIndirect = mayUseWaypoint || (to.labels.has(GATEWAY_LABEL) && policies.targeting.length > 0)
+  return isIndirect ? addWaypoint(direct, to, policies) : direct
+}
+
+const GATEWAY_MODE = { mode: 'DISABLE', policy: undefined, conditions: [] }
+
+/** Behind a waypoint, the pod sees the waypoint's identity. The waypoint's own policies are not evaluated. */
+function addWaypoint(direct: readonly MeshReading[], to: PodEndpoint, policies: PodPolicies): MeshReading[] {
+  const [{ connection: directConnection }] = direct as [MeshReading]
+  const identity = { title: `the waypoint of ${to.title}`, namespace: undefined, account: undefined }
+  const connection = { ...directConnection, identity }
+  const atPod = authorize(policies.authorizations, connection)
+  const [policy] = policies.targeting
+  const isUpToWaypoint = policy && atPod.verdict !== 'denied'
+  const atWaypoint =
+    isUpToWaypoint && leaveOpen({ type: 'waypoint', policy }, `the waypoint that enforces ${policy.title}`)
+  const assumed = holdsOnlyIf('whether it passes a waypoint', 'it passes the waypoint')
+  return [{ ...atPod, ...atWaypoint, connection, plaintext: undefined, assumed: atWaypoint ? [] : assumed }, ...direct]
+}
+
+/** A workload that only has the labels of a request says nothing about its account. */
+export function readIdentity(from: Endpoint): Identity | undefined {
+  if (from.type !== 'pod') return undefined
+  const { title, namespace, workload, name } = from
+  const account = workload && name !== undefined ? readWorkloadAccount(workload).account : ''
+  const ifKnown = (text: string) => (text === '' || hasPlaceholder(text) ? undefined : text)
+  return { title, namespace: from.hasUnnamedNamespace ? UNNAMED : ifKnown(namespace), account: ifKnown(account) }
+}
+
+const UNNAMED = '(other)'
+
+/** Equal for two pods if Istio treats them alike, as sources and as destinations. */
+export function describeMeshRole(pod: PodEndpoint, cluster: ManifestIndex) {
+  const {
+    authorizations = [],
+    authentications = [],
+    targeting = [],
+    hasWaypoint = false,
+  } = findPodPolicies(pod, cluster) ?? {}
+  const applied = [...authorizations, ...authentications].map(({ policy, selects }) => [policy.title, selects === true])
+  return {
+    proxy: [findProxy(pod, cluster), listTrafficAnnotations(pod)],
+    policies: [...applied, ...targeting.map(({ title }) => title), ...(hasWaypoint ? ['waypoint'] : [])],
+    account: readIdentity(pod)?.account,
+  }
+}

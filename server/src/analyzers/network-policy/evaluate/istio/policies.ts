@@ -1,0 +1,137 @@
+/** Finds the policies of Istio that apply to a pod. */
+
+import { groupBy } from '../../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { readClusterHints } from '../../../../cluster/hints/hints.ts'
+import { MESH_ROOT_NAMESPACE } from '../../../../cluster/network-policy-kinds.ts'
+import { canBecomeText, hasPlaceholder } from '../../../../yaml/placeholder.ts'
+import {
+  allHold,
+  type Condition,
+  hasConditions,
+  holdsOnlyIf,
+  IF_FILLED_IN,
+  type Truth,
+} from '../../../contract/truth.ts'
+import { type MeshPolicy, readMeshPolicy } from '../../model/istio/read.ts'
+import { listServicesOfPod, type PodEndpoint } from '../endpoint.ts'
+import { matchSelector } from '../selector.ts'
+
+export interface AppliedPolicy {
+  policy: MeshPolicy
+  /** Never false. */
+  selects: Truth
+}
+
+export interface PodPolicies {
+  authorizations: AppliedPolicy[]
+  authentications: AppliedPolicy[]
+  /** The policies that the pod's waypoint would enforce, or the pod itself if it belongs to a Gateway. */
+  targeting: MeshPolicy[]
+  /** A label sends the pod's traffic through a waypoint. */
+  hasWaypoint: boolean
+}
+
+/** Returns undefined if no policy may apply to the pod. */
+export const findPodPolicies = (pod: PodEndpoint, cluster: ManifestIndex): PodPolicies | undefined =>
+  cluster.meshPolicies.length === 0 ? undefined : cluster.memo(createPolicyFinder)(pod)
+
+function createPolicyFinder(cluster: ManifestIndex): (pod: PodEndpoint) => PodPolicies | undefined {
+  // Of two objects with one name, the later one replaces the other.
+  const byTitle = new Map(cluster.meshPolicies.map(readMeshPolicy).map(policy => [policy.title, policy]))
+  const enforced = [...byTitle.values()].filter(({ action }) => action !== 'AUDIT')
+  const byNamespace = [...groupBy(enforced, ({ namespace }) => namespace)]
+  const listInScope = memoize((podNamespace: string) =>
+    byNamespace.flatMap(([namespace, policies]) => {
+      const selects = appliesIn(namespace, podNamespace, cluster)
+      return selects === false ? [] : policies.map(policy => ({ policy, selects }))
+    }),
+  )
+  return memoizeByObject((pod: PodEndpoint) => {
+    const inScope = listInScope(pod.namespace)
+    const applied = inScope.flatMap(({ policy, selects: isInScope }) => {
+      const selects = policy.targets.length === 0 && allHold([isInScope, matchSelector(policy.selector, pod, true)])
+      return selects === false ? [] : { policy, selects }
+    })
+    const waypoint = findWaypoint(pod, cluster)
+    const targeting = inScope.map(({ policy }) => policy).filter(policy => isTargeted(pod, policy, waypoint, cluster))
+    if (applied.length + targeting.length === 0) return undefined
+    return {
+      authorizations: applied.filter(({ policy }) => policy.action !== 'MTLS'),
+      authentications: applied.filter(({ policy }) => policy.action === 'MTLS'),
+      targeting,
+      hasWaypoint: waypoint !== undefined && waypoint !== 'none',
+    }
+  })
+}
+
+/** A managed mesh has a root namespace such as aks-istio-system, which no file states. */
+function appliesIn(policyNamespace: string, podNamespace: string, cluster: ManifestIndex): Truth {
+  if (policyNamespace === podNamespace || policyNamespace === MESH_ROOT_NAMESPACE) return true
+  if (hasPlaceholder(policyNamespace)) return canBecomeText(policyNamespace, podNamespace) && IF_FILLED_IN
+  const mayBeRoot =
+    policyNamespace.endsWith(MESH_ROOT_NAMESPACE) || readClusterHints(cluster).listMeshRoots().includes(policyNamespace)
+  return mayBeRoot && holdsOnlyIf("Istio's root namespace", `${policyNamespace} is Istio's root namespace`)
+}
+
+const WAYPOINT_LABEL = 'istio.io/use-waypoint'
+
+export const GATEWAY_LABEL = 'gateway.networking.k8s.io/gateway-name'
+
+const findWaypoint = (pod: PodEndpoint, cluster: ManifestIndex): string | undefined =>
+  [...listServicesOfPod(pod, cluster).map(({ metadata }) => metadata.labels), pod.labels, pod.namespaceLabels]
+    .map(labels => labels.get(WAYPOINT_LABEL))
+    .find(name => name !== undefined)
+
+/** Without a label, `istioctl waypoint apply` may enroll the namespace. */
+function isTargeted(pod: PodEndpoint, policy: MeshPolicy, waypoint: string | undefined, cluster: ManifestIndex) {
+  return policy.targets.some(({ kind, name }) => {
+    if (kind === 'Gateway' && pod.labels.get(GATEWAY_LABEL) === name) return true
+    if (waypoint === 'none' || kind === 'ServiceEntry') return false
+    if (kind === 'Service') return pod.name === name || listServicesOfPod(pod, cluster).some(each => each.name === name)
+    return kind === 'Gateway' && waypoint !== undefined ? name === waypoint : name.includes('waypoint')
+  })
+}
+
+export interface MtlsMode {
+  mode: string
+  policy: MeshPolicy | undefined
+  conditions: readonly Condition[]
+}
+
+/**
+ * Lists the modes that a port can have, as in `ComposePeerAuthentication`. The oldest policy of a level counts, and the files
+ * do not show which one that is.
+ */
+export function listMtlsModes({ authentications }: PodPolicies, pod: PodEndpoint, port: number): MtlsMode[] {
+  const modes: MtlsMode[] = []
+  const byLevel = groupBy(authentications, ({ policy }) => findLevel(policy, pod))
+  for (const level of ['workload', 'namespace', 'mesh'] as const) {
+    const policies = byLevel.get(level) ?? []
+    const options = policies.flatMap(applied => listModesOfPolicy(applied, level === 'workload' ? port : 0, policies))
+    modes.push(...options.filter(({ mode }) => mode !== 'UNSET'))
+    if (policies.some(({ selects }) => selects === true) && options.every(({ mode }) => mode !== 'UNSET')) return modes
+  }
+  return [...modes, { mode: 'PERMISSIVE', policy: undefined, conditions: [] }]
+}
+
+/** Istio ignores a selector's policy in the root namespace. */
+function findLevel({ namespace, selector }: MeshPolicy, pod: PodEndpoint) {
+  const isInRoot = namespace === MESH_ROOT_NAMESPACE || (namespace !== pod.namespace && !hasPlaceholder(namespace))
+  if (selector.matchLabels.size > 0) return isInRoot ? 'ignored' : 'workload'
+  return isInRoot ? 'mesh' : 'namespace'
+}
+
+function listModesOfPolicy({ policy, selects }: AppliedPolicy, port: number, level: readonly AppliedPolicy[]) {
+  const { title, modes, unreadPart } = policy
+  const conditions = [
+    ...(hasConditions(selects) ? selects : []),
+    ...(level.length > 1 ? holdsOnlyIf('which PeerAuthentication is the oldest', `${title} is the oldest`) : []),
+    ...(unreadPart ? holdsOnlyIf(describeUnreadPolicy(policy), `${title} is STRICT`) : []),
+  ]
+  const written = [modes.get(String(port)), modes.get('')].find(mode => mode && mode !== 'UNSET') ?? 'UNSET'
+  return (unreadPart ? ['STRICT', 'PERMISSIVE', 'UNSET'] : [written]).map(mode => ({ mode, policy, conditions }))
+}
+
+export const describeUnreadPolicy = ({ title, unreadPart }: MeshPolicy): string => `${title}, which has ${unreadPart}`

@@ -1,0 +1,35 @@
+/** Adds Istio's check to the ingress side of a list. */
+
+import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
+import type { ManifestIndex } from '../../../../cluster/cluster.ts'
+import { hasConditions } from '../../../contract/truth.ts'
+import type { Endpoint } from '../../evaluate/endpoint.ts'
+import { OTHER_PORT, readIdentity } from '../../evaluate/istio/check.ts'
+import { findProxy, listTrafficAnnotations } from '../../evaluate/istio/enrollment.ts'
+import { matchSourceFields } from '../../evaluate/istio/match.ts'
+import { findPodPolicies } from '../../evaluate/istio/policies.ts'
+import { decideMeshPorts, type MeshDecision } from '../../evaluate/istio/ports.ts'
+import { isSamePod } from '../../evaluate/side-decision.ts'
+
+export type DecideMesh = (from: Endpoint, to: Endpoint) => MeshDecision | undefined
+
+/** Sources that the destination's rules cannot tell apart share one decision. */
+export function createMeshDecisions(cluster: ManifestIndex): DecideMesh {
+  if (cluster.meshPolicies.length === 0) return () => undefined
+  const describeSource = memoizeByObject((from: Endpoint) => ({
+    identity: readIdentity(from),
+    key: JSON.stringify([findProxy(from, cluster), listTrafficAnnotations(from), from.locations]),
+  }))
+  const decisionsAt = memoize((_: Endpoint) => new Map<string, MeshDecision | undefined>())
+  return (from, to) => {
+    const policies = to.type === 'pod' && !isSamePod(from, to) && findPodPolicies(to, cluster)
+    if (!policies) return undefined
+    const { identity, key: sourceKey } = describeSource(from)
+    const connection = { from, identity, port: OTHER_PORT, isZtunnel: findProxy(to, cluster) === 'ztunnel' }
+    const matches = policies.authorizations.flatMap(({ policy }) => matchSourceFields(policy, connection))
+    const key = `${sourceKey}${matches.map(truth => (hasConditions(truth) ? truth.map(({ on }) => on) : Number(truth)))}`
+    const decisions = decisionsAt(to)
+    if (!decisions.has(key)) decisions.set(key, decideMeshPorts(from, to, cluster))
+    return decisions.get(key)
+  }
+}
