@@ -205,6 +205,8 @@ export interface ReachSide {
    * default-deny".
    */
   dependsOn?: string
+  /** Set for ingress if Istio denies TCP ports, or may deny them. It does not filter UDP or SCTP. */
+  isRestrictedByMesh?: true
 }
 
 export interface ReachPolicy {

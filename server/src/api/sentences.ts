@@ -51,3 +51,7 @@ function findCauseStep(denyingEnd: StepRow): TraceStep {
   const policies = steps.filter(({ role }) => role === 'policy')
   return namedRule ?? policies.find(({ decides }) => decides) ?? policies[0] ?? denyingEnd.step
 }
+
+/** No edit is proposed for Istio's policies. */
+export const isDeniedByMesh = (outcome: Explanation['outcome']): boolean =>
+  'mesh' in outcome && outcome.mesh?.result === 'denied'

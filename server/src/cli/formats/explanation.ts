@@ -12,7 +12,7 @@ import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../api/installations.ts'
 import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
-import { listSentences, type Sentence } from '../../api/sentences.ts'
+import { isDeniedByMesh, listSentences, type Sentence } from '../../api/sentences.ts'
 import { formatTargetNames, titleOfTarget } from '../../api/target-names.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { quoteForShell } from '../../base/shell.ts'
@@ -91,10 +91,10 @@ function listShownSentences(explanation: Explanation): [Sentence, ...Sentence[]]
 
 /** Says how to allow a denied request, or how to get one verdict instead of a table. */
 function suggestNextStep(
-  { word, likely = word, table = [], targets, sentences }: Explanation,
+  { word, likely = word, table = [], targets, sentences, outcome }: Explanation,
   request: Request | undefined,
 ): string | undefined {
-  if (likely === 'Denied' && !isAdminRequest(request))
+  if (likely === 'Denied' && !isAdminRequest(request) && !isDeniedByMesh(outcome))
     return 'To get the edit that allows it, run "whichrule allow" with the same request.'
   // Selecting a target would only hide the other readings of the files.
   if (sentences.at(-1)?.remedy?.id === 'configure-targets') return undefined

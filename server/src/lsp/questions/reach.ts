@@ -6,6 +6,7 @@ import type { Task } from '../../base/task.ts'
 import { listConnections } from '../../features/query/reach.ts'
 import { listElsewhere } from '../../output/connections/elsewhere.ts'
 import type { EndpointGroup, WorkloadConnections } from '../../output/connections/lists.ts'
+import { withoutUnfilteredPorts } from '../../output/connections/mesh.ts'
 import { formatPeerNames } from '../../output/connections/names.ts'
 import { formatReachTitle, reachNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
 import { buildReachPicture } from '../../output/connections/picture/picture.ts'
@@ -32,12 +33,13 @@ function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText
   const namespace = readOptionalTextParam(params, 'namespace')
   const workloadsOfNamespace = namespace === undefined ? undefined : `${namespace}/*`
   const workload = readOptionalTextParam(params, 'workload') ?? workloadsOfNamespace
-  const reach = yield* listConnections(snapshot, {
+  const connections = yield* listConnections(snapshot, {
     ...options,
     workload,
     locate: object => relocateObject(object, snapshot, session.converter),
     mostConnections: DISPLAY_LIMITS.listedConnections,
   })
+  const reach = withoutUnfilteredPorts(connections)
   return fitsInPicture(reach) ? toPicture(reach, params, session) : toReachOverview(reach)
 }
 

@@ -12,6 +12,7 @@ import {
 } from './elsewhere.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 import { formatReachMarkdown } from './markdown.ts'
+import { withoutUnfilteredPorts } from './mesh.ts'
 import { formatPeerNames } from './names.ts'
 import { buildOverview } from './overview/overview.ts'
 import { createPortsColumn, formatOverview, toParagraph } from './overview/text.ts'
@@ -45,7 +46,7 @@ export const formatReach = (
   format: ReachFormat,
   dim: Dim = line => line,
   nameObject?: NameObject,
-): string => FORMATS[format](reach, dim, nameObject)
+): string => FORMATS[format](format === 'json' ? reach : withoutUnfilteredPorts(reach), dim, nameObject)
 
 /** For a terminal: an overview of several workloads, or the connections of a single one with their rules. */
 function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {

@@ -180,6 +180,7 @@ function narrowSide(tables: Tables, { result, ports, decision }: NumberedSide, m
       why: result.why === 'unselected' ? 'policies' : result.why,
       policies: [...result.policies, ...mesh.denying.map(numberMeshPolicy)],
       ...(dependsOn !== undefined && { dependsOn }),
+      ...(mesh.mayDeny.length > 0 && { isRestrictedByMesh: true }),
     },
     ports: allowedPorts,
     decision: narrowed,

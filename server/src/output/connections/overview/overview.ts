@@ -5,6 +5,7 @@ import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { formatQuantity } from '../../../base/wording.ts'
+import { isRestrictedByMesh } from '../mesh.ts'
 import {
   formatAllowedPorts,
   formatDenialsElsewhere,
@@ -107,10 +108,12 @@ function summarizeUncertain(
   }
 }
 
-function describeDenied({ leftOut, scope }: Reach, { connections }: PeerGraph): string {
+function describeDenied({ leftOut, scope, verdicts }: Reach, { connections }: PeerGraph): string {
   if (!connections.some(({ verdict }) => verdict.allowed === 'none')) return 'No connection is denied on all ports'
-  if (leftOut > 0) return 'All other connections of the listed workloads are denied'
-  return scope === '' ? 'Everything else is denied' : `All other connections of ${scope} are denied`
+  const others = isRestrictedByMesh({ verdicts }) ? 'All other TCP connections' : 'All other connections'
+  if (leftOut > 0) return `${others} of the listed workloads are denied`
+  if (scope !== '') return `${others} of ${scope} are denied`
+  return isRestrictedByMesh({ verdicts }) ? `${others} are denied` : 'Everything else is denied'
 }
 
 /** Marks a row that stands for these connections, if other installations deny any of them. */

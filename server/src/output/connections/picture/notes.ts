@@ -1,5 +1,6 @@
 import { formatDependsOnLines, formatPassedFilesLines, formatTargetLines } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
+import { isRestrictedByMesh, MESH_NOTE } from '../mesh.ts'
 import { formatInInstallation, listVerdictDependencies } from '../words.ts'
 
 /** The numbers of edges and workloads that were omitted because of limits. */
@@ -111,10 +112,13 @@ function listAssumptionNotes(reach: Reach): string[] {
     ...(assumes.includes('ambient-mesh')
       ? ["TCP between pods in Istio's ambient mode arrives on port 15008, so that port decides for all TCP ports."]
       : []),
+    ...(isRestrictedByMesh(reach) ? [MESH_NOTE] : []),
     ...(undecidedVerdicts.some(verdict => listVerdictDependencies(verdict).length === 0)
       ? ['For pods with hostNetwork, the effect of policies depends on the network plugin.']
       : []),
-    ...(undecidedVerdicts.some(verdict => listVerdictDependencies(verdict).length > 0)
+    ...(undecidedVerdicts.some(
+      verdict => listVerdictDependencies(verdict).length > 0 && !verdict.ingress.isRestrictedByMesh,
+    )
       ? [
           'Template values, labels that no file shows, and policies of other engines, such as Calico, are not evaluated.',
         ]

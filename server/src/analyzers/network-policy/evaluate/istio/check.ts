@@ -9,6 +9,7 @@ import { listWorkloadsWithLabels } from '../../../../cluster/find-workload.ts'
 import { formatNamespacedName } from '../../../../objects/applied-to.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { type Condition, holdsOnlyIf } from '../../../contract/truth.ts'
+import { ACCOUNT_KEY } from '../../model/cilium/labels.ts'
 import { listMeshFields } from '../../model/istio/read.ts'
 import type { Verdict } from '../decision.ts'
 import type { Endpoint, PodEndpoint } from '../endpoint.ts'
@@ -208,13 +209,18 @@ function addWaypoint(direct: readonly MeshReading[], to: PodEndpoint, policies: 
   return [{ ...atPod, ...atWaypoint, connection, plaintext: undefined, assumed: atWaypoint ? [] : assumed }, ...direct]
 }
 
-/** A workload that only has the labels of a request says nothing about its account. */
+/**
+ * A workload that only has the labels of a request says nothing about its account. A list's stand-in for all other pods has
+ * an account that no rule names.
+ */
 export function readIdentity(from: Endpoint): Identity | undefined {
   if (from.type !== 'pod') return undefined
-  const { title, namespace, workload, name } = from
-  const account = workload && name !== undefined ? readWorkloadAccount(workload).account : ''
-  const ifKnown = (text: string) => (text === '' || hasPlaceholder(text) ? undefined : text)
-  return { title, namespace: from.hasUnnamedNamespace ? UNNAMED : ifKnown(namespace), account: ifKnown(account) }
+  const { title, namespace, workload, name, labels } = from
+  const standIn = labels.get(ACCOUNT_KEY) === '' && labels.size === 1 ? UNNAMED : labels.get(ACCOUNT_KEY)
+  const account = workload && name !== undefined ? readWorkloadAccount(workload).account : standIn
+  const ifKnown = (text = '') => (text === '' || hasPlaceholder(text) ? undefined : text)
+  const isUnnamed = from.hasUnnamedNamespace || from.representsOthers
+  return { title, namespace: isUnnamed ? UNNAMED : ifKnown(namespace), account: ifKnown(account) }
 }
 
 const UNNAMED = '(other)'

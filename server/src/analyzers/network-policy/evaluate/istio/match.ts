@@ -151,13 +151,16 @@ function matchAddress(value: string, from: Endpoint): Truth {
   return isPlausible && holdsOnlyIf(`the address of ${from.title}`, `the address of ${from.title} is in ${value}`)
 }
 
-/** Lists the namespaces that the rules name. */
-export const listSourceNamespaces = (policy: MeshPolicy): string[] =>
-  policy.rules
-    .flatMap(listMeshFields)
+/** Lists the sources that the rules name. A name keeps its wildcard, and the account is "*" for a whole namespace. */
+export const listNamedSources = (policy: MeshPolicy): { namespace: string; account: string }[] =>
+  listSourceFields(policy)
     .filter(({ attribute }) => IDENTITY_ATTRIBUTES.includes(attribute))
     .flatMap(({ attribute, values }) => values.map(value => toPrincipalPattern(attribute, value, policy, true)))
-    .flatMap(pattern => NAMESPACE_PART.exec(pattern)?.[1] ?? [])
+    .flatMap(pattern => {
+      const [, namespace, account = '*'] =
+        /\/ns\/([^/]+)(?:\/sa\/([^/]+))?/.exec(pattern.replaceAll(WILDCARD, '*')) ?? []
+      return namespace === undefined || namespace === '*' ? [] : { namespace, account }
+    })
 
 /** Matches all fields of a policy that are about the source. */
 export const matchSourceFields = (policy: MeshPolicy, connection: MeshConnection): Truth[] =>

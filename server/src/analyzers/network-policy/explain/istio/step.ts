@@ -33,7 +33,7 @@ const SUMMARIES: Readonly<Record<MeshReading['cause']['type'], string>> = {
   'no-rule': 'no rule allows it',
   unread: 'a policy cannot be read',
   waypoint: 'a waypoint or gateway decides',
-  rule: 'a rule decides',
+  rule: 'a rule matches',
 }
 
 export function buildMeshStep(result: MeshResult, fallback: KubernetesObject): StepDraft {

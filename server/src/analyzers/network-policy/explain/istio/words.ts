@@ -48,7 +48,7 @@ export function describeMeshCause({ shown, to }: MeshResult): string {
 }
 
 const describePlaintext = ({ plaintext, connection: { from } }: MeshReading): string =>
-  plaintext === 'outside' ? `the connection from ${from.title} is outside the mesh` : 'the port has no mTLS'
+  plaintext === 'outside' ? `${from.title} connects from outside the mesh` : 'mTLS is off for this port'
 
 function describeMissingRule(reading: MeshReading, isolating: MeshPolicy): string {
   const closest = findClosestMeshRule(reading)
@@ -88,7 +88,7 @@ export function describeMeshMismatch(result: MeshRuleResult, policy: MeshPolicy,
 function describeField(field: MeshField, verb: string, reading: MeshReading): string {
   const { identity, port, from } = reading.connection
   if (!identity && IDENTITY_ATTRIBUTES.includes(field.attribute))
-    return `needs an identity for ${field.name}, but ${describePlaintext(reading)}`
+    return `needs mTLS to match ${field.name}, but ${describePlaintext(reading)}`
   const namespace = identity?.namespace ?? '…'
   const actualByAttribute: Record<string, [noun: string, actual: string]> = {
     'destination.port': ['port', port === OTHER_PORT ? 'another one' : String(port)],
