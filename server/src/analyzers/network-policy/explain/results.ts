@@ -152,3 +152,5 @@ export interface SideResult {
   /** Set for egress if the connection's verdict relies on the assumed port of the DNS pods. */
   restsOnDnsPort?: boolean
 }
+
+export const VERDICT_RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const

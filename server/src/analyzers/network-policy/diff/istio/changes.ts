@@ -14,7 +14,7 @@ import { describeMeshRole } from '../../evaluate/istio/check.ts'
 import { endpointOfWorkload } from '../../explain/resolve-ends.ts'
 import { listMeshFields, readMeshPolicy } from '../../model/istio/read.ts'
 
-const NOT_EVALUATED: Doubt = { why: 'not-evaluated', about: "changes for Istio's policies" }
+const NOT_EVALUATED: Doubt = { why: 'not-evaluated', about: "what this changes in Istio's mesh" }
 
 export function listMeshChanges(clusters: Versions<ManifestIndex>, changes: ObjectChanges): OmissionDraft[] {
   const report = (subject: string, version: 'before' | 'after', object: KubernetesObject, path = object.path) => ({
@@ -43,9 +43,12 @@ export function listMeshChanges(clusters: Versions<ManifestIndex>, changes: Obje
     const hasOtherRole = differInMesh(createAnyPod(name, before), createAnyPod(name, after), after)
     const hadPods = before.namespaces.has(name) || before.workloadsIn(name).length > 0
     const hasPods = after.namespaces.has(name) || after.workloadsIn(name).length > 0
-    return object && hasOtherRole && hadPods && hasPods ? report(`Namespace ${name}`, version, object) : []
+    return object && hasOtherRole && hadPods && hasPods
+      ? report(`the Istio labels of Namespace ${name}`, version, object)
+      : []
   })
-  const titleOf = ({ kind, namespace, name }: Workload) => `${kind} ${formatNamespacedName(namespace, name)}`
+  const titleOf = ({ kind, namespace, name }: Workload) =>
+    `the account or labels of ${kind} ${formatNamespacedName(namespace, name)}`
   return [...policies, ...namespaces, ...workloads.map(workload => report(titleOf(workload), 'after', workload.object))]
 }
 

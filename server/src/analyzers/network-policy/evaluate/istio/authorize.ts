@@ -41,7 +41,7 @@ export const leaveOpen = (cause: MeshCause, on: string): Decision => ({
   cause,
 })
 
-export function authorize(applied: readonly AppliedPolicy[], connection: MeshConnection): Authorization {
+export function applyAuthorizations(applied: readonly AppliedPolicy[], connection: MeshConnection): Authorization {
   const policies = applied
     .filter(({ policy }) => policy.action !== 'CUSTOM' || !connection.isZtunnel)
     .map(({ policy, selects }) => ({

@@ -15,7 +15,7 @@ import type { Verdict } from '../decision.ts'
 import type { Endpoint, PodEndpoint } from '../endpoint.ts'
 import { locationsOfEndpoint } from '../locations.ts'
 import { isSamePod } from '../side-decision.ts'
-import { type Authorization, authorize, decideAs, leaveOpen } from './authorize.ts'
+import { type Authorization, applyAuthorizations, decideAs, leaveOpen } from './authorize.ts'
 import type { UnknownEnrollment } from './enrollment.ts'
 import {
   bypassesInbound,
@@ -185,7 +185,7 @@ function listCheckedReadings({ from, to, port }: Ends, proxies: Proxies, policie
     const authorization =
       mode === 'STRICT' && isOutside && policy
         ? { ...decideAs('denied', { type: 'strict', policy }), policies: [] }
-        : authorize(policies.authorizations, connection)
+        : applyAuthorizations(policies.authorizations, connection)
     return { ...authorization, connection, plaintext, assumed: conditions }
   })
   const mayUseWaypoint = !isOutside && (policies.hasWaypoint || (isZtunnel && policies.targeting.length > 0))
@@ -200,7 +200,7 @@ function addWaypoint(direct: readonly MeshReading[], to: PodEndpoint, policies: 
   const [{ connection: directConnection }] = direct as [MeshReading]
   const identity = { title: `the waypoint of ${to.title}`, namespace: undefined, account: undefined }
   const connection = { ...directConnection, identity }
-  const atPod = authorize(policies.authorizations, connection)
+  const atPod = applyAuthorizations(policies.authorizations, connection)
   const [policy] = policies.targeting
   const isUpToWaypoint = policy && atPod.verdict !== 'denied'
   const atWaypoint =

@@ -10,7 +10,7 @@ import type { MeshPolicyResult } from '../../evaluate/istio/authorize.ts'
 import type { MeshReading, MeshResult } from '../../evaluate/istio/check.ts'
 import type { MeshRuleResult } from '../../evaluate/istio/match.ts'
 import type { MeshPolicy } from '../../model/istio/read.ts'
-import { VERDICT_RESULTS } from '../trace/side-step.ts'
+import { VERDICT_RESULTS } from '../results.ts'
 import {
   describeMeshCause,
   describeMeshMismatch,

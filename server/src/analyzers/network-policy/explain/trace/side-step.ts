@@ -10,14 +10,13 @@ import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { TIERS } from '../../model/model.ts'
 import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
+import { VERDICT_RESULTS } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { findClosestNetworkRule } from './closest-rule.ts'
 import { buildMisspelledPolicyStep, findMisspelledCause, findMisspelledPolicies } from './misspelled-policies.ts'
 import { formatNamespaceMismatch, formatPodMismatch } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS } from './rule-step.ts'
 import { formatPolicyRank, formatSide, listDenyingPolicies, policyAllows } from './side-words.ts'
-
-export const VERDICT_RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
 /**
  * Builds the trace step for one side, with its policies as children. In the unordered NetworkPolicy tier, the deciding
