@@ -240,6 +240,7 @@ test.each(ROWS)('reach agrees: %s', (_, objects, verdicts) => {
   assert.deepEqual(listed, verdicts)
 })
 
+const SKIPS = 'traffic.sidecar.istio.io/excludeOutboundPorts'
 const ONLY_8080 = allow(to('ports: ["8080"]'))
 const CLOSED = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed, namespace: mill}, spec: {podSelector: {}}}`
 
@@ -253,7 +254,32 @@ const REQUESTS: [request: string, objects: string[], verdict: RegExp][] = [
   ['mill/till -> mill/ledger 15020', [NOTHING], /^Allowed: Port 15020 bypasses/],
   ['mill/ledger -> mill/ledger 80', [NOTHING], /^Allowed/],
   ['mill/till -> mill/ledger 8080', [CLOSED, allow('')], /^Denied: mill\/closed denies all ingress/],
-  ['field/crow -> mill/ledger 8080', [STRICT], /^Depends: It is allowed if namespace field is in the mesh/],
+  [
+    'field/crow -> mill/ledger 8080',
+    [STRICT],
+    /^Depends: It is denied if namespace field is outside the mesh.* requires mTLS/,
+  ],
+  ['internet -> mill/edge-istio 443', [STRICT], /^Depends: It is denied if mill\/edge-istio is not a gateway/],
+  ['internet -> mill/ghost 443', [STRICT], /^Denied/],
+  ['mill/till -> books.mill.svc 80', [STRICT, SERVICE, pod('mill/till', { annotations: `${SKIPS}: "80"` })], /^Denied/],
+  [
+    'mill/till -> books.mill.svc 80',
+    [STRICT, SERVICE, pod('mill/till', { annotations: `${SKIPS}: "8080"` })],
+    /^Allowed/,
+  ],
+  [
+    'mill/till -> mill/ledger 80',
+    [authorization('selector: {matchLabels: {service.istio.io/canonical-name: ledger}}')],
+    /^Depends/,
+  ],
+  [
+    'mill/till -> mill/ledger 80',
+    [
+      namespace('mill', `${AMBIENT}, istio.io/use-waypoint: w, istio.io/use-waypoint-namespace: bank`),
+      authorization('targetRefs: [{kind: Gateway, name: w}]', { within: 'bank' }),
+    ],
+    /^Depends: It is up to AuthorizationPolicy bank\/p/,
+  ],
   [
     'mill/ghost -> mill/ledger 8080',
     [allow(from(TILL))],

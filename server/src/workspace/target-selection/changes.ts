@@ -125,7 +125,10 @@ function createNetworkChangeTest(changedObjects: readonly DeployedObject[]): (ca
     listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
   )
   const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
+  const services = changedObjects.filter(({ object }) => object.kind === 'Service')
   return candidate => {
+    if (isMeshPolicy(candidate.object) && services.some(({ object }) => concernsNamespace(candidate.object, object)))
+      return true
     if (isNetworkPolicy(candidate.object))
       return affectedObjects.some(affectedObject => refersTo(candidate, affectedObject))
     return isSelectable(candidate.object) && policies.some(policy => refersTo(policy, candidate))

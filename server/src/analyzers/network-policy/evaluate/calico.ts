@@ -25,10 +25,13 @@ const createLookUp =
   ({ labels, unknown, incomplete, openKeys }: Labeled, added: Record<string, string | undefined>): LookUpLabel =>
   key => {
     if (key.startsWith(PREFIX)) return new Map(Object.entries(added)).get(key.slice(PREFIX.length))
-    if (/^pc(?:ns|sa)\./.test(key) || openKeys?.includes(key)) return undefined
+    if ((!labels.has(key) && ADDED_LABEL.test(key)) || openKeys?.includes(key)) return undefined
     const value = labels.get(key)
     if (value === undefined) return unknown || incomplete ? undefined : null
     return hasPlaceholder(value) ? undefined : value
   }
+
+/** Controllers and Istio's injector also add labels. */
+const ADDED_LABEL = /^pc(?:ns|sa)\.|\.istio\.io\/|^(?:controller-|pod-template-)/
 
 const PREFIX = 'projectcalico.org/'

@@ -6,6 +6,7 @@ import type { TrafficSide } from '../evaluate/selection.ts'
 import { createMeshDecisions } from './istio/ingress.ts'
 import { createOutsideVerdicts, type ReachContext } from './outside.ts'
 import type { PodClass } from './pod-classes.ts'
+import type { NumberedSide } from './sides.ts'
 import { isCertainDenial } from './verdicts.ts'
 
 /** Looks up the verdicts for pairs of ends, as indexes into the verdict table. */
@@ -59,7 +60,7 @@ export function* evaluateClassPairs(
   const listOutsideVerdicts = createOutsideVerdicts(context)
   return {
     between: (from, to) => verdicts.numberOf(egressOf(from, to), ingressOf(from, to)),
-    isDenied: (from, to) => isCertainDenial(egressOf(from, to)) || isCertainDenial(ingressOf(from, to)),
+    isDenied: (from, to) => isCertainDenial(egressOf(from, to)) || isClosedIngress(ingressOf(from, to)),
     loopback({ selectedEnd }) {
       // Any podName makes both ends the same pod, instead of two replicas.
       const singlePod = { ...selectedEnd, podName: '' }
@@ -69,3 +70,8 @@ export function* evaluateClassPairs(
     isIsolated: (side, { selectedEnd }) => sides.numberPolicies(side, evaluator.policies(side, selectedEnd)).length > 0,
   }
 }
+
+/** Lists leave out the UDP and SCTP ports that Istio does not filter. */
+const isClosedIngress = (ingress: NumberedSide): boolean =>
+  isCertainDenial(ingress) ||
+  (ingress.result.isRestrictedByMesh === true && ingress.decision.mayAllow.every(({ protocol }) => protocol !== 'TCP'))

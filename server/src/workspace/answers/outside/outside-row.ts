@@ -28,6 +28,7 @@ import {
   isAccessQuery,
   listDecidingPolicies,
   type QueryContext,
+  readConnection,
   type SnapshotQuery,
   toSelectionQuery,
 } from '../context.ts'
@@ -80,13 +81,14 @@ export function* findOutsideRow<T>(context: QueryContext<T>, rows: readonly Row<
   return { untried }
 }
 
-/** Only an installer of the passed files also counts if its result is uncertain. */
+/** An uncertain result only counts for an installer of the passed files, and for Istio, whose rules often depend on the request. */
 function* differs<T>(query: SnapshotQuery<T>, candidate: Row<T>, row: Row<T>, isInstaller: boolean): Task<boolean> {
   const hasUnknownValues = isInstaller && isDefinite(row) && candidate.conditions.some(isAboutValues)
   if (!isAccessQuery(query)) return hasUnknownValues || !(yield* hasSameOutcome(query, row.value, candidate.value))
   const word = query.verdictWordOf(candidate.value)
   if (word === query.verdictWordOf(row.value)) return hasUnknownValues
-  return isInstaller || (word !== 'depends' && hasVerdict(candidate))
+  const isUpToMesh = readConnection(query, candidate.value)?.mesh?.result === 'depends'
+  return isInstaller || isUpToMesh || (word !== 'depends' && hasVerdict(candidate))
 }
 
 function nameFurtherFile({ targets }: JoinedTargets, { snapshot, passedPaths }: WiderSnapshot): string {
@@ -185,7 +187,7 @@ const installsPassedFiles = (target: Target, { passedPaths }: WiderSnapshot): bo
 
 /** Whether the work tree has policies of the query's kind that were not passed. */
 export function hasOutsidePolicies<T>({ snapshot, query, options }: QueryContext<T>): boolean {
-  const kind = isAboutConnections(query) ? 'NetworkPolicy' : 'RoleBinding'
+  const words = isAboutConnections(query) ? ['NetworkPolicy', 'security.istio.io/'] : ['RoleBinding']
   const { outside = [] } = (options.target === undefined && snapshot.memo(readSurroundings)) || {}
-  return outside.some(({ path, text }) => isYamlPath(path) && text().includes(kind))
+  return outside.some(({ path, text }) => isYamlPath(path) && words.some(word => text().includes(word)))
 }

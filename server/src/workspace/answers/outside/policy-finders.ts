@@ -21,7 +21,7 @@ import { appliedObjects } from '../../targets/target.ts'
 import { isFinalValue, type QueryContext, toSelectionQuery } from '../context.ts'
 import { listEndNamespaces } from '../ends.ts'
 import type { Row } from '../rows.ts'
-import { listBuilders, listInstallersOf, type Surroundings, splitDocuments } from './surroundings.ts'
+import { listBuilders, listInstallersOf, readKind, type Surroundings, splitDocuments } from './surroundings.ts'
 
 export interface Search<T> {
   context: QueryContext<T>
@@ -63,6 +63,14 @@ export function createNetworkFinder<T>({
       namespaces.includes(name),
     )
   const listRowBuilders = once(() => listBuilders(rowPaths, surroundings))
+  // Their labels say whether Istio's policies apply.
+  const listNamespaceFiles = once(() =>
+    surroundings.outside.filter(file =>
+      readMatchingObjects(file, text => text.includes('istio') && readKind(text) === 'Namespace').some(object =>
+        namespaces.includes(readObjectName(object).name),
+      ),
+    ),
+  )
   function hasNamespaceInValues(chart: string): boolean {
     const words =
       surroundings.files
@@ -90,7 +98,8 @@ export function createNetworkFinder<T>({
   }
   return {
     isMentioned: text => text.includes('NetworkPolicy') || text.includes('security.istio.io/'),
-    listNeededFiles: (policy, file) => (canApply(policy, file.path) ? [file] : []),
+    listNeededFiles: (policy, file) =>
+      canApply(policy, file.path) ? [file, ...(isMeshPolicy(policy) ? listNamespaceFiles() : [])] : [],
   }
 }
 

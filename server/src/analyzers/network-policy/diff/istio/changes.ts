@@ -2,15 +2,18 @@
 
 import type { Doubt } from '../../../../api/doubt.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
-import type { Workload } from '../../../../cluster/workload.ts'
+import { listWorkloadsWithLabels } from '../../../../cluster/find-workload.ts'
+import type { Service, Workload } from '../../../../cluster/workload.ts'
 import { formatNamespacedName } from '../../../../objects/applied-to.ts'
 import { type ObjectChanges, VERSIONS, type Versions } from '../../../../objects/changes.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
+import type { Labels } from '../../../../objects/selectors.ts'
 import { nodeAt } from '../../../../yaml/locate.ts'
 import { nodeToValue } from '../../../../yaml/value.ts'
 import type { OmissionDraft } from '../../../contract/diff.ts'
 import { createPodEndpoint, type PodEndpoint } from '../../evaluate/endpoint.ts'
 import { describeMeshRole } from '../../evaluate/istio/check.ts'
+import { findPodPolicies, WAYPOINT_LABEL } from '../../evaluate/istio/policies.ts'
 import { endpointOfWorkload } from '../../explain/resolve-ends.ts'
 import { listMeshFields, readMeshPolicy } from '../../model/istio/read.ts'
 
@@ -40,7 +43,10 @@ export function listMeshChanges(clusters: Versions<ManifestIndex>, changes: Obje
   const namespaces = [...new Set([...before.namespaces.keys(), ...after.namespaces.keys()])].flatMap(name => {
     const version = after.namespaces.has(name) ? 'after' : 'before'
     const { object } = clusters[version].namespaces.get(name) ?? {}
-    const hasOtherRole = differInMesh(createAnyPod(name, before), createAnyPod(name, after), after)
+    const [formerPod, pod] = [createAnyPod(name, before), createAnyPod(name, after)]
+    const hasOtherRole =
+      differInMesh(formerPod, pod, after) ||
+      serializeWaypoint(formerPod.namespaceLabels) !== serializeWaypoint(pod.namespaceLabels)
     const hadPods = before.namespaces.has(name) || before.workloadsIn(name).length > 0
     const hasPods = after.namespaces.has(name) || after.workloadsIn(name).length > 0
     return object && hasOtherRole && hadPods && hasPods
@@ -49,7 +55,17 @@ export function listMeshChanges(clusters: Versions<ManifestIndex>, changes: Obje
   })
   const titleOf = ({ kind, namespace, name }: Workload) =>
     `the account or labels of ${kind} ${formatNamespacedName(namespace, name)}`
-  return [...policies, ...namespaces, ...workloads.map(workload => report(titleOf(workload), 'after', workload.object))]
+  const services = after.services.filter(isChanged).flatMap(service => {
+    const former = before.services.find(({ object }) => object === changes.counterpart('after', service.object))
+    const title = `Service ${formatNamespacedName(service.namespace, service.name)}`
+    return former && leadsElsewhere(former, service, after) ? report(title, 'after', service.object) : []
+  })
+  return [
+    ...policies,
+    ...namespaces,
+    ...services,
+    ...workloads.map(workload => report(titleOf(workload), 'after', workload.object)),
+  ]
 }
 
 /** Other labels and annotations decide nothing. */
@@ -68,4 +84,20 @@ function differInMesh(before: PodEndpoint, after: PodEndpoint, cluster: Manifest
     return JSON.stringify([role, namesAccounts && account])
   })
   return a !== b
+}
+
+const serializeWaypoint = (labels: Labels): string =>
+  [...labels].filter(([key]) => key.startsWith(WAYPOINT_LABEL)).join()
+
+/** Whether a Service has another waypoint, other pods or other ports, and policies apply to its pods. */
+function leadsElsewhere(before: Service, after: Service, cluster: ManifestIndex): boolean {
+  if (serializeWaypoint(before.metadata.labels) !== serializeWaypoint(after.metadata.labels)) return true
+  const serializeTarget = ({ selector, ports }: Service) =>
+    JSON.stringify([[...selector].sort(), ports.map(({ port, targetPort }) => [port, targetPort])])
+  return (
+    serializeTarget(before) !== serializeTarget(after) &&
+    [before, after]
+      .flatMap(({ namespace, selector }) => listWorkloadsWithLabels(cluster.workloadsIn(namespace), selector))
+      .some(workload => findPodPolicies(endpointOfWorkload(workload, cluster), cluster))
+  )
 }

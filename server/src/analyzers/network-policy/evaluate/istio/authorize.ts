@@ -13,7 +13,7 @@ export interface MeshPolicyResult extends AppliedPolicy {
 export type MeshCause =
   /** No proxy sees the connection, or no policy is against it. */
   | { type: 'no-proxy' | 'bypassed' | 'open'; policy?: undefined }
-  | { type: 'strict' | 'no-rule' | 'unread' | 'waypoint'; policy: MeshPolicy }
+  | { type: 'strict' | 'no-rule' | 'unread' | 'waypoint' | 'behind-waypoint'; policy: MeshPolicy }
   | { type: 'rule'; policy: MeshPolicy; result: MeshRuleResult }
 
 export interface Authorization {

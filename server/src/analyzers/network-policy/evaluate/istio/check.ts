@@ -24,9 +24,10 @@ import {
   listAnnotatedPorts,
   listTrafficAnnotations,
   type MeshProxy,
+  mayBeGateway,
 } from './enrollment.ts'
 import type { Identity, MeshConnection } from './match.ts'
-import { findPodPolicies, GATEWAY_LABEL, listMtlsModes, type PodPolicies } from './policies.ts'
+import { findPodPolicies, listMtlsModes, type PodPolicies } from './policies.ts'
 
 /** One reading, with its result. */
 export interface MeshReading extends Authorization {
@@ -40,7 +41,7 @@ export interface MeshReading extends Authorization {
 export interface MeshResult {
   verdict: Verdict
   to: PodEndpoint
-  /** The likeliest reading, in which both ends are in the mesh. */
+  /** The likeliest reading, in which both ends are in the mesh. If no policy decides there, one in which a policy objects. */
   shown: MeshReading
   /** The conditions under which `shown.likely` is the verdict. */
   conditions: readonly Condition[]
@@ -48,12 +49,13 @@ export interface MeshResult {
 
 /** Without a port, the destination's Service forwards to an unknown one. Returns undefined if Istio has no say. */
 export function checkMesh(
-  from: Endpoint,
+  source: Endpoint,
   to: Endpoint,
   port: number | undefined,
   cluster: ManifestIndex,
 ): MeshResult | undefined {
-  if (to.type !== 'pod' || !findPodPolicies(to, cluster) || isSamePod(from, to)) return undefined
+  if (to.type !== 'pod' || !findPodPolicies(to, cluster) || isSamePod(source, to)) return undefined
+  const from = findCommonSource(source, cluster)
   const pods = listAnsweringPods(to, cluster)
   const readings = pods.flatMap(pod => {
     const ports = port === undefined ? listDistinctPorts(from, pod, cluster) : [port]
@@ -64,8 +66,10 @@ export function checkMesh(
       ]),
     )
   })
-  const [shown] = readings
-  if (!shown) return undefined
+  const [likeliest] = readings
+  if (!likeliest) return undefined
+  const objecting = readings.find(({ verdict }) => verdict !== 'allowed')
+  const shown = likeliest.cause.policy ? likeliest : (objecting ?? likeliest)
   const isUnanimous = readings.every(({ verdict }) => verdict === shown.verdict)
   const conditions = [...findDecidingFacts(shown, readings), ...shown.conditions]
   return { verdict: isUnanimous ? shown.verdict : 'depends', to, shown, conditions }
@@ -78,6 +82,16 @@ function findDecidingFacts(shown: MeshReading, readings: readonly MeshReading[])
     .map(({ assumed }) => shown.assumed.filter(fact => !assumed.some(otherFact => otherFact.holds() === fact.holds())))
   const single = differences.filter(facts => facts.length === 1).flat()
   return single.length > 0 ? shown.assumed.filter(fact => single.includes(fact)) : (differences[0] ?? [])
+}
+
+/** A source that is named after its Service has the account of that Service's workloads, if they agree. */
+function findCommonSource(from: Endpoint, cluster: ManifestIndex): Endpoint {
+  const pods = from.type === 'pod' ? listAnsweringPods(from, cluster) : []
+  if (pods.length < 2) return from
+  const roles = new Set(
+    pods.map(pod => describeMeshRole(pod, cluster)).map(({ proxy, account }) => JSON.stringify([proxy, account])),
+  )
+  return roles.size === 1 && pods[0] ? { ...pods[0], title: from.title } : from
 }
 
 /** A Service with several workloads resolves to one end with only the labels of its selector. */
@@ -102,7 +116,7 @@ export function listDistinctPorts(from: Endpoint, to: PodEndpoint, cluster: Mani
       .flatMap(({ policy }) => policy.rules.flatMap(listMeshFields))
       .flatMap(({ attribute, values }) => (attribute === 'destination.port' ? values : []))
     const withModes = authentications.flatMap(({ policy }) => [...policy.modes.keys()])
-    return [...[...inRules, ...withModes].map(Number), ...listAnnotatedPorts(from, pod)]
+    return [...[...inRules, ...withModes].map(Number), ...listAnnotatedPorts(from, pod, cluster)]
   })
   return [...new Set(named.filter(port => Number.isInteger(port) && port > 0 && port < 65536)), OTHER_PORT]
 }
@@ -151,30 +165,46 @@ type Proxies = Record<'from' | 'to', MeshProxy>
 
 /** Two pods whose namespace decides get the same proxy. */
 function listProxies({ from, to, cluster }: Ends): Option<Proxies>[] {
-  const [source, destination] = [findProxy(from, cluster), findProxy(to, cluster)]
-  const listOptions = (proxy: typeof source): Option<MeshProxy>[] => {
-    if (typeof proxy === 'string') return [{ value: proxy, assumed: [] }]
-    const assume = (state: string) => holdsOnlyIf(formatEnrollmentFact(proxy), `${proxy.subject} is ${state} the mesh`)
-    return [
-      { value: 'sidecar', assumed: assume('in') },
-      { value: 'none', assumed: assume('outside') },
-    ]
-  }
-  const isShared =
-    typeof source !== 'string' && typeof destination !== 'string' && source.subject === destination.subject
-  return listOptions(destination).flatMap(atDestination =>
-    (isShared ? [{ ...atDestination, assumed: [] }] : listOptions(source)).map(atSource => ({
-      value: { from: atSource.value, to: atDestination.value },
-      assumed: [...atDestination.assumed, ...atSource.assumed],
-    })),
+  const sourceOptions = listProxyOptions(from, cluster)
+  return listProxyOptions(to, cluster).flatMap(atDestination =>
+    sourceOptions.flatMap(atSource => {
+      const findShared = ({ on }: Condition) => atDestination.assumed.find(fact => fact.on === on)
+      if (atSource.assumed.some(fact => findShared(fact) && findShared(fact)?.holds() !== fact.holds())) return []
+      const assumed = [...atDestination.assumed, ...atSource.assumed.filter(fact => !findShared(fact))]
+      return { value: { from: atSource.value, to: atDestination.value }, assumed }
+    }),
   )
+}
+
+function listProxyOptions(end: Endpoint, cluster: ManifestIndex): Option<MeshProxy>[] {
+  const proxy = findProxy(end, cluster)
+  const assume = (unknown: UnknownEnrollment, state: string) =>
+    holdsOnlyIf(formatEnrollmentFact(unknown), `${unknown.subject} is ${state} the mesh`)
+  const options: Option<MeshProxy>[] =
+    typeof proxy === 'string'
+      ? [{ value: proxy, assumed: [] }]
+      : [
+          { value: 'sidecar', assumed: assume(proxy, 'in') },
+          { value: 'none', assumed: assume(proxy, 'outside') },
+        ]
+  if (!mayBeGateway(end)) return options
+  const assumeGateway = (verb: string) =>
+    holdsOnlyIf(`whether ${end.title} is a gateway of Istio`, `${end.title} ${verb} a gateway of Istio`)
+  return [
+    { value: 'gateway', assumed: assumeGateway('is') },
+    ...options.map(({ value, assumed }) => ({ value, assumed: [...assumeGateway('is not'), ...assumed] })),
+  ]
 }
 
 export const formatEnrollmentFact = ({ subject }: UnknownEnrollment): string => `whether ${subject} is in the mesh`
 
-function listCheckedReadings({ from, to, port }: Ends, proxies: Proxies, policies: PodPolicies): MeshReading[] {
+function listCheckedReadings(
+  { from, to, port, cluster }: Ends,
+  proxies: Proxies,
+  policies: PodPolicies,
+): MeshReading[] {
   const isZtunnel = proxies.to === 'ztunnel'
-  const isOutside = proxies.from === 'none' || (proxies.from === 'sidecar' && bypassesOutbound(from, port))
+  const isOutside = proxies.from === 'none' || (proxies.from === 'sidecar' && bypassesOutbound(from, to, port, cluster))
   const modes = proxies.to === 'gateway' ? [GATEWAY_MODE] : listMtlsModes(policies, to, port)
   const direct = modes.map(({ mode, policy, conditions }): MeshReading => {
     // ztunnel always uses mTLS within the mesh.
@@ -189,7 +219,7 @@ function listCheckedReadings({ from, to, port }: Ends, proxies: Proxies, policie
     return { ...authorization, connection, plaintext, assumed: conditions }
   })
   const mayUseWaypoint = !isOutside && (policies.hasWaypoint || (isZtunnel && policies.targeting.length > 0))
-  const isIndirect = mayUseWaypoint || (to.labels.has(GATEWAY_LABEL) && policies.targeting.length > 0)
+  const isIndirect = mayUseWaypoint || (proxies.to === 'gateway' && policies.targeting.length > 0)
   return isIndirect ? addWaypoint(direct, to, policies) : direct
 }
 
@@ -201,12 +231,20 @@ function addWaypoint(direct: readonly MeshReading[], to: PodEndpoint, policies: 
   const identity = { title: `the waypoint of ${to.title}`, namespace: undefined, account: undefined }
   const connection = { ...directConnection, identity }
   const atPod = applyAuthorizations(policies.authorizations, connection)
-  const [policy] = policies.targeting
-  const isUpToWaypoint = policy && atPod.verdict !== 'denied'
-  const atWaypoint =
-    isUpToWaypoint && leaveOpen({ type: 'waypoint', policy }, `the waypoint that enforces ${policy.title}`)
-  const assumed = holdsOnlyIf('whether it passes a waypoint', 'it passes the waypoint')
-  return [{ ...atPod, ...atWaypoint, connection, plaintext: undefined, assumed: atWaypoint ? [] : assumed }, ...direct]
+  const [targeting] = policies.targeting
+  const { cause } = atPod
+  const findDoubt = () => {
+    if (atPod.verdict === 'denied') return undefined
+    if (targeting)
+      return leaveOpen({ type: 'waypoint', policy: targeting }, `the proxy that enforces ${targeting.title}`)
+    const needsIdentity = atPod.verdict === 'depends' && cause.type === 'rule' && cause.policy.action !== 'CUSTOM'
+    return (
+      needsIdentity && leaveOpen({ type: 'behind-waypoint', policy: cause.policy }, `the identity of ${identity.title}`)
+    )
+  }
+  const doubt = findDoubt()
+  const assumed = doubt ? [] : holdsOnlyIf('whether it passes a waypoint', 'it passes the waypoint')
+  return [{ ...atPod, ...doubt, connection, plaintext: undefined, assumed }, ...direct]
 }
 
 /**
@@ -235,7 +273,7 @@ export function describeMeshRole(pod: PodEndpoint, cluster: ManifestIndex) {
   } = findPodPolicies(pod, cluster) ?? {}
   const applied = [...authorizations, ...authentications].map(({ policy, selects }) => [policy.title, selects === true])
   return {
-    proxy: [findProxy(pod, cluster), listTrafficAnnotations(pod)],
+    proxy: [findProxy(pod, cluster), listTrafficAnnotations(pod), mayBeGateway(pod)],
     policies: [...applied, ...targeting.map(({ title }) => title), ...(hasWaypoint ? ['waypoint'] : [])],
     account: readIdentity(pod)?.account,
   }

@@ -5,14 +5,13 @@
 
 import { memoizeByObject } from '../../../../base/memoize.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
-import { MESH_ROOT_NAMESPACE } from '../../../../cluster/network-policy-kinds.ts'
 import { readPodSpec } from '../../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import { createReader } from '../../../../objects/struct-reader.ts'
 import { nodeAt } from '../../../../yaml/locate.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { isInAmbientMesh, MODE_LABEL } from '../ambient-mesh.ts'
-import { type Endpoint, formatNamespaceOfPod, type PodEndpoint } from '../endpoint.ts'
+import { type Endpoint, formatNamespaceOfPod, listServicesOfPod, type PodEndpoint } from '../endpoint.ts'
 
 /** A gateway enforces AuthorizationPolicies like a sidecar, but no PeerAuthentication. */
 export type MeshProxy = 'sidecar' | 'gateway' | 'ztunnel' | 'none'
@@ -21,7 +20,7 @@ export interface UnknownEnrollment {
   /** "namespace shop". Pods with the same subject are either all in the mesh, or all outside of it. */
   subject: string
   /** The file that would have to show it. */
-  missing: 'namespace label' | 'pod label' | 'value' | 'workload'
+  missing: 'namespace label' | 'pod label' | 'value'
 }
 
 export const NAMESPACE_LABEL = 'istio-injection'
@@ -44,12 +43,19 @@ export function findProxy(pod: Endpoint, { isFromLiveCluster }: ManifestIndex): 
     return { subject: pod.title, missing: 'pod label' }
   if (isInjected) return 'sidecar'
   if (isInAmbientMesh(pod)) return 'ztunnel'
-  // The gateways there have a proxy without injection.
-  if (!workload && pod.namespace === MESH_ROOT_NAMESPACE) return { subject: pod.title, missing: 'workload' }
   const isLeftOut = isInjected === false || (labels.get(MODE_LABEL) ?? namespaceLabels.get(MODE_LABEL)) === 'none'
   if (isLeftOut || (isFromLiveCluster && !pod.isNamespaceUnknown)) return 'none'
   return { subject: pod.namespace === '' ? pod.title : formatNamespaceOfPod(pod), missing: 'namespace label' }
 }
+
+export const GATEWAY_LABEL = 'gateway.networking.k8s.io/gateway-name'
+
+/** Istio's charts and its controller create the pods of gateways, so the files rarely have them. */
+export const mayBeGateway = (pod: Endpoint): boolean =>
+  pod.type === 'pod' &&
+  !pod.workload &&
+  !pod.representsOthers &&
+  /istio|gateway|ingress/.test([pod.namespace, pod.name, ...[...pod.labels].flat()].join())
 
 /** Returns undefined if no label says so. A script may then label the namespace. */
 function findInjection({ labels, namespace, namespaceLabels }: PodEndpoint): boolean | undefined {
@@ -81,8 +87,10 @@ export const readPodAnnotations = (pod: Endpoint): ReadonlyMap<string, string> =
 /** The ports of a sidecar's own health checks and metrics. */
 const SIDECAR_PORTS = [15020, 15021, 15090]
 
+const TRAFFIC = 'traffic.sidecar.istio.io/'
+
 const readPorts = (pod: Endpoint, key: string): number[] | undefined => {
-  const text = readPodAnnotations(pod).get(`traffic.sidecar.istio.io/${key}`)
+  const text = readPodAnnotations(pod).get(TRAFFIC + key)
   return text === undefined || text.trim() === '*' ? undefined : (text.match(/\d+/g) ?? []).map(Number)
 }
 
@@ -91,14 +99,34 @@ export const bypassesInbound = (pod: PodEndpoint, port: number): boolean =>
   [...SIDECAR_PORTS, ...(readPorts(pod, 'excludeInboundPorts') ?? [])].includes(port) ||
   readPorts(pod, 'includeInboundPorts')?.includes(port) === false
 
-export const bypassesOutbound = (pod: Endpoint, port: number): boolean =>
-  readPorts(pod, 'excludeOutboundPorts')?.includes(port) === true
+/** Whether a source's sidecar skips the traffic to this port of a pod. */
+export function bypassesOutbound(from: Endpoint, to: PodEndpoint, port: number, cluster: ManifestIndex): boolean {
+  const annotations = readPodAnnotations(from)
+  return (
+    annotations.get(`${TRAFFIC}includeOutboundIPRanges`) === '' ||
+    annotations.get(`${TRAFFIC}excludeOutboundIPRanges`) === '0.0.0.0/0' ||
+    listSkippedPodPorts(from, to, cluster).includes(port)
+  )
+}
 
-/** The ports that the annotations of both ends name. */
-export const listAnnotatedPorts = (from: Endpoint, to: PodEndpoint): number[] => [
-  ...(readPorts(from, 'excludeOutboundPorts') ?? []),
+/** The annotation has the port that the source dials, which is that of a Service. */
+function listSkippedPodPorts(from: Endpoint, to: PodEndpoint, cluster: ManifestIndex): number[] {
+  const excluded = readPorts(from, 'excludeOutboundPorts')
+  if (!excluded) return []
+  const entries = listServicesOfPod(to, cluster).flatMap(({ ports, isHeadless }) => (isHeadless ? [] : ports))
+  if (entries.length === 0) return excluded
+  return entries
+    .filter(({ port }) => excluded.includes(port))
+    .flatMap(({ port, targetPort = port }) =>
+      typeof targetPort === 'number' ? targetPort : (to.ports.find(({ name }) => name === targetPort)?.port ?? []),
+    )
+}
+
+/** The ports of the destination that the annotations of both ends name. */
+export const listAnnotatedPorts = (from: Endpoint, to: PodEndpoint, cluster: ManifestIndex): number[] => [
+  ...listSkippedPodPorts(from, to, cluster),
   ...['excludeInboundPorts', 'includeInboundPorts'].flatMap(key => readPorts(to, key) ?? []),
 ]
 
 export const listTrafficAnnotations = (pod: Endpoint): [string, string][] =>
-  [...readPodAnnotations(pod)].filter(([key]) => key === POD_LABEL || key.startsWith('traffic.sidecar.istio.io/'))
+  [...readPodAnnotations(pod)].filter(([key]) => key === POD_LABEL || key.startsWith(TRAFFIC))

@@ -17,6 +17,7 @@ import {
 import { type MeshPolicy, readMeshPolicy } from '../../model/istio/read.ts'
 import { listServicesOfPod, type PodEndpoint } from '../endpoint.ts'
 import { matchSelector } from '../selector.ts'
+import { GATEWAY_LABEL } from './enrollment.ts'
 
 export interface AppliedPolicy {
   policy: MeshPolicy
@@ -50,12 +51,18 @@ function createPolicyFinder(cluster: ManifestIndex): (pod: PodEndpoint) => PodPo
   )
   return memoizeByObject((pod: PodEndpoint) => {
     const inScope = listInScope(pod.namespace)
+    const openKeys = [...(pod.openKeys ?? []), ...INJECTED_LABELS.filter(key => !pod.labels.has(key))]
+    const labeled = { ...pod, openKeys }
     const applied = inScope.flatMap(({ policy, selects: isInScope }) => {
-      const selects = policy.targets.length === 0 && allHold([isInScope, matchSelector(policy.selector, pod, true)])
+      const selects = policy.targets.length === 0 && allHold([isInScope, matchSelector(policy.selector, labeled, true)])
       return selects === false ? [] : { policy, selects }
     })
-    const waypoint = findWaypoint(pod, cluster)
-    const targeting = inScope.map(({ policy }) => policy).filter(policy => isTargeted(pod, policy, waypoint, cluster))
+    const waypoint = findWaypointLabel(WAYPOINT_LABEL, pod, cluster)
+    const waypointNamespace = findWaypointLabel(`${WAYPOINT_LABEL}-namespace`, pod, cluster)
+    const candidates = [...inScope, ...(waypointNamespace === undefined ? [] : listInScope(waypointNamespace))]
+    const targeting = candidates
+      .map(({ policy }) => policy)
+      .filter(policy => isTargeted(pod, policy, waypoint, cluster))
     if (applied.length + targeting.length === 0) return undefined
     return {
       authorizations: applied.filter(({ policy }) => policy.action !== 'MTLS'),
@@ -75,19 +82,25 @@ function appliesIn(policyNamespace: string, podNamespace: string, cluster: Manif
   return mayBeRoot && holdsOnlyIf("Istio's root namespace", `${policyNamespace} is Istio's root namespace`)
 }
 
-const WAYPOINT_LABEL = 'istio.io/use-waypoint'
+/** The injector adds these labels to a pod. */
+const INJECTED_LABELS = [
+  'service.istio.io/canonical-name',
+  'service.istio.io/canonical-revision',
+  'security.istio.io/tlsMode',
+  'topology.istio.io/network',
+]
 
-export const GATEWAY_LABEL = 'gateway.networking.k8s.io/gateway-name'
+export const WAYPOINT_LABEL = 'istio.io/use-waypoint'
 
-const findWaypoint = (pod: PodEndpoint, cluster: ManifestIndex): string | undefined =>
+const findWaypointLabel = (key: string, pod: PodEndpoint, cluster: ManifestIndex): string | undefined =>
   [...listServicesOfPod(pod, cluster).map(({ metadata }) => metadata.labels), pod.labels, pod.namespaceLabels]
-    .map(labels => labels.get(WAYPOINT_LABEL))
+    .map(labels => labels.get(key))
     .find(name => name !== undefined)
 
 /** Without a label, `istioctl waypoint apply` may enroll the namespace. */
 function isTargeted(pod: PodEndpoint, policy: MeshPolicy, waypoint: string | undefined, cluster: ManifestIndex) {
   return policy.targets.some(({ kind, name }) => {
-    if (kind === 'Gateway' && pod.labels.get(GATEWAY_LABEL) === name) return true
+    if (kind === 'Gateway' && (pod.labels.get(GATEWAY_LABEL) === name || pod.name === `${name}-istio`)) return true
     if (waypoint === 'none' || kind === 'ServiceEntry') return false
     if (kind === 'Service') return pod.name === name || listServicesOfPod(pod, cluster).some(each => each.name === name)
     return kind === 'Gateway' && waypoint !== undefined ? name === waypoint : name.includes('waypoint')

@@ -33,6 +33,7 @@ const SUMMARIES: Readonly<Record<MeshReading['cause']['type'], string>> = {
   'no-rule': 'no rule allows it',
   unread: 'a policy cannot be read',
   waypoint: 'a waypoint or gateway decides',
+  'behind-waypoint': "the pod sees its waypoint's identity",
   rule: 'a rule matches',
 }
 

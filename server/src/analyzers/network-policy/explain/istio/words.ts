@@ -40,6 +40,8 @@ export function describeMeshCause({ shown, to }: MeshResult): string {
       return `It is up to ${cause.policy.title}, which has ${cause.policy.unreadPart}`
     case 'waypoint':
       return `It is up to ${cause.policy.title}, which is for a waypoint or gateway and is not evaluated`
+    case 'behind-waypoint':
+      return `${to.title} has a waypoint, so ${cause.policy.title} sees the waypoint's identity, which no file shows`
     case 'rule':
       return `Rule ${cause.result.rule.index + 1} of ${cause.policy.title} ${MESH_EFFECTS[cause.policy.action]}`
     case 'no-rule':

@@ -5,7 +5,7 @@ import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { hasConditions } from '../../../contract/truth.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import { OTHER_PORT, readIdentity } from '../../evaluate/istio/check.ts'
-import { findProxy, listTrafficAnnotations } from '../../evaluate/istio/enrollment.ts'
+import { findProxy, listTrafficAnnotations, mayBeGateway } from '../../evaluate/istio/enrollment.ts'
 import { matchSourceFields } from '../../evaluate/istio/match.ts'
 import { findPodPolicies } from '../../evaluate/istio/policies.ts'
 import { decideMeshPorts, type MeshDecision } from '../../evaluate/istio/ports.ts'
@@ -18,7 +18,7 @@ export function createMeshDecisions(cluster: ManifestIndex): DecideMesh {
   if (cluster.meshPolicies.length === 0) return () => undefined
   const describeSource = memoizeByObject((from: Endpoint) => ({
     identity: readIdentity(from),
-    key: JSON.stringify([findProxy(from, cluster), listTrafficAnnotations(from), from.locations]),
+    key: JSON.stringify([findProxy(from, cluster), listTrafficAnnotations(from), mayBeGateway(from), from.locations]),
   }))
   const decisionsAt = memoize((_: Endpoint) => new Map<string, MeshDecision | undefined>())
   return (from, to) => {
