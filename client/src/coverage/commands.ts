@@ -3,6 +3,7 @@ import type { CoverageResult } from '../../../server/src/lsp/protocol.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Policies } from '../server/policies.ts'
 import type { Server } from '../server/server.ts'
+import { askAboutAuditPolicy } from './ask.ts'
 import { READ_LOG, renderCoveragePage } from './page.ts'
 
 /** "Show Audit Coverage" for the audit policy in the active file. */
@@ -13,21 +14,18 @@ export function registerCoverageCommand(
   canReadLogs: boolean,
 ): void {
   const title = l10n.t('Audit coverage')
-  const panel = createPagePanel<string>({
+  const panel = createPagePanel<{ uri: string }, CoverageResult>({
     context,
     server,
     viewType: 'whichrule.coverage',
     commands: [READ_LOG],
-    async html(uri, nonce, token) {
-      const coverage = await server.ask<CoverageResult | null>('whichrule/coverage', { textDocument: { uri } }, token)
-      // While the policy is invalid, the old page stays.
-      return coverage ? renderCoveragePage(title, coverage, nonce, canReadLogs ? uri : undefined) : undefined
-    },
+    ask: ({ uri }, token) => askAboutAuditPolicy(server, 'whichrule/coverage', { textDocument: { uri } }, token),
+    html: (coverage, { uri }, nonce) => renderCoveragePage(title, coverage, nonce, canReadLogs ? uri : undefined),
   })
   context.subscriptions.push(
     commands.registerCommand('whichrule.showCoverage', async (uriArgument?: unknown) => {
       const uri = typeof uriArgument === 'string' ? uriArgument : policies.active?.document.uri
-      if (uri) await panel.show(title, uri.toString())
+      if (uri) await panel.show(title, { uri: uri.toString() })
     }),
   )
 }

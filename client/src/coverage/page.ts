@@ -1,4 +1,5 @@
 import { SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { formatCommandUri } from '../../../server/src/base/command-uri.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import type { CoverageResult, CoverageRow, LogResult } from '../../../server/src/lsp/protocol.ts'
 import { notesHtml, renderPageHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
@@ -8,9 +9,9 @@ export const READ_LOG = 'whichrule.showAuditLog'
 
 /** Renders the page that breaks down an audit log's volume by rule and request. */
 export function renderAuditLogPage(title: string, log: LogResult, nonce: string): string {
-  const rows = log.rows.map(({ share, size, events, what, level }) => ({
+  const rows = log.rows.map(({ share, size, events, what, level, place }) => ({
     look: level === '' ? 'none' : 'all',
-    cells: [what, level, share, size, events].map(escapeXml),
+    cells: [sentencePartHtml({ text: what, ...(place && { place }) }), ...[level, share, size, events].map(escapeXml)],
   }))
   const body = [
     `<h1>${escapeXml(log.title)}</h1>`,
@@ -34,7 +35,7 @@ export function renderCoveragePage(title: string, coverage: CoverageResult, nonc
   const tables = [unloggedGroup, ...groups.map(group => ({ ...group, rows: group.rows.filter(row => row.isLogged) }))]
     .filter(({ rows }) => rows.length > 0)
     .map(({ title, rows }) => `<h2>${escapeXml(title)}</h2>\n${tableHtml(HEADS, rows.map(rowOf), 'levels')}`)
-  const address = `command:${READ_LOG}?${encodeURIComponent(JSON.stringify([uri]))}`
+  const address = formatCommandUri(READ_LOG, uri)
   const auditLogLink =
     uri === undefined ? [] : [`<p><a href="${escapeXml(address)}">Show what fills an audit log</a></p>`]
   return renderPageHtml({

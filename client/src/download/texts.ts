@@ -1,4 +1,3 @@
-import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
 import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import { formatQuantity, listAnd } from '../../../server/src/base/wording.ts'
 import type { DownloadResult, MissingSource } from '../../../server/src/lsp/protocol.ts'
@@ -6,14 +5,17 @@ import type { DownloadResult, MissingSource } from '../../../server/src/lsp/prot
 /** The command and the text of the button on an answer that a download would complete. */
 export const DOWNLOAD = { command: 'whichrule.download', title: 'Download Remote Charts' } as const
 
-/** If an answer needs a download, offers a button. Where the editor cannot download, a note names the command instead. */
+/** A browser and Restricted Mode cannot download. */
+export const DOWNLOAD_ELSEWHERE = `To read the remote charts and resources, run ${DOWNLOAD.title} in a trusted folder on a computer`
+
+/** If an answer needs a download, offers a button. Where the editor cannot download, a note says where it can. */
 export function withDownloadButton(
   notes: readonly string[],
   { needsDownload }: Pick<AnswerProvenance, 'needsDownload'>,
   canDownload: boolean,
 ): { notes: readonly string[]; hasButton: boolean } {
   if (!needsDownload) return { notes, hasButton: false }
-  return { notes: canDownload ? notes : [...notes, DOWNLOAD_ADVICE], hasButton: canDownload }
+  return { notes: canDownload ? notes : [...notes, DOWNLOAD_ELSEWHERE], hasButton: canDownload }
 }
 
 /** Returns the rows of the list in which the user chooses the sources. All are checked, and those of one host are together. */

@@ -1,36 +1,23 @@
 import { type Event, EventEmitter, type ExtensionContext, TextDocumentChangeReason, Uri, workspace } from 'vscode'
-import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
-import { isSentToServer } from '../base/languages.ts'
+import type { EditOffer } from '../edits/offer.ts'
 import type { Edit } from '../edits/page.ts'
 import type { ExplainedRequest } from './explained.ts'
 import type { ExplainSession } from './session.ts'
 
 /** The edits that the page of the answer shows. */
 export interface EditOffers {
-  readonly current: AllowResult | undefined
+  offer: EditOffer
   /** The applied edit, whose advice stays in the page until the edit is undone or the request changes. */
   readonly applied: Edit | undefined
   readonly onDidChange: Event<void>
-  set(result: AllowResult | undefined): void
   setApplied(edit: Edit | undefined): void
 }
 
-/**
- * Creates the store for proposed edits. They are discarded when the request, the selected installation or a file changes, because they were only
- * verified for that state.
- */
-export function createEditOffers(context: ExtensionContext, session: ExplainSession): EditOffers {
+/** Also withdraws the offer when the request or the selected installation changes. */
+export function createEditOffers(context: ExtensionContext, session: ExplainSession, offer: EditOffer): EditOffers {
   const changeEmitter = new EventEmitter<void>()
-  let currentOffer: AllowResult | undefined
   let appliedEdit: Edit | undefined
-  let offerQuestion: ExplainedRequest | undefined
-
-  function set(result: AllowResult | undefined): void {
-    if (result === currentOffer) return
-    currentOffer = result
-    offerQuestion = session.current
-    changeEmitter.fire()
-  }
+  let question: ExplainedRequest | undefined = session.current
 
   function setApplied(edit: Edit | undefined): void {
     if (edit === appliedEdit) return
@@ -40,26 +27,25 @@ export function createEditOffers(context: ExtensionContext, session: ExplainSess
 
   context.subscriptions.push(
     changeEmitter,
+    offer.onDidChange(() => changeEmitter.fire()),
     session.onDidChange(answer => {
-      if (answer?.request === offerQuestion?.request && answer?.row === offerQuestion?.row) return
-      set(undefined)
+      const isSame = answer?.request === question?.request && answer?.row === question?.row
+      question = answer
+      if (isSame) return
+      offer.withdraw()
       setApplied(undefined)
     }),
-    workspace.onDidChangeTextDocument(({ document, contentChanges, reason }) => {
+    workspace.onDidChangeTextDocument(({ document, reason }) => {
       if (reason === TextDocumentChangeReason.Undo && appliedEdit && changesFile(appliedEdit, document.uri))
         setApplied(undefined)
-      if (contentChanges.length > 0 && isSentToServer(document)) set(undefined)
     }),
   )
   return {
-    get current() {
-      return currentOffer
-    },
+    offer,
     get applied() {
       return appliedEdit
     },
     onDidChange: changeEmitter.event,
-    set,
     setApplied,
   }
 }

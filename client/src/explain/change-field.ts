@@ -84,11 +84,11 @@ function listItems(choices: readonly FieldChoice[], typed: string, problem?: str
 
 async function requestChoices(
   server: Server,
-  { uri, request, document, untouched }: ExplainedRequest,
+  { uri, request, document, untouched, formerRequest }: ExplainedRequest,
   { id: field }: FormField,
   value?: string,
 ): Promise<FieldChoice[]> {
-  const params = { textDocument: { uri }, request, document, field, value, untouched }
+  const params = { textDocument: { uri }, request, document, field, value, untouched, formerRequest }
   return (await server.ask<FieldChoice[]>('whichrule/fieldChoices', params)) ?? []
 }
 

@@ -3,14 +3,16 @@
  * collapsed.
  */
 
-import { RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { RESULT_OF_WORD, SIGNS, toMark } from '../../../server/src/api/answer-notes.ts'
 import { TARGETS_IN_LINE, titleOfTarget } from '../../../server/src/api/target-names.ts'
+import { formatCommandUri } from '../../../server/src/base/command-uri.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { adviceHtml } from '../edits/page.ts'
-import { buttonHtml, foldHtml, linkToCommand, notesHtml, sentencePartHtml } from '../page/html.ts'
+import { buttonHtml, foldHtml, notesHtml, sentencePartHtml } from '../page/html.ts'
 import { renderHolders } from '../permissions/page.ts'
+import { renderAdminChain } from '../permissions/paths.ts'
 import { buildAnswerContent, type Cause, type FollowUp, type TreeRow, type Verdict } from './content.ts'
 import { canAllow, canLog, type Explained } from './explained.ts'
 import { FORM_COMMANDS, formHtml, PASTE_TITLE } from './form.ts'
@@ -88,6 +90,7 @@ function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): stri
     `<p class="description">${escapeXml(about)}</p></header>`,
     installationsHtml(verdict),
     ...causes.map(cause => causeHtml(cause, result)),
+    verdict.chain ? renderAdminChain(verdict.chain) : '',
     ...reasonNotes.map(paragraphHtml),
     actionsHtml,
     rows.length > 0 ? foldHtml(`rules ${index}`, labelHtml('All rules'), rowsHtml(rows, `${index}`)) : '',
@@ -97,10 +100,10 @@ function verdictHtml(verdict: Verdict, index: number, actionsHtml: string): stri
 }
 
 /** Renders the table of installations that disagree. Each name is a link that shows its reasons. */
-function installationsHtml({ table, shown }: Verdict): string {
+function installationsHtml({ table, shown, adminSubject }: Verdict): string {
   if (!table) return ''
   const rows = table.map(({ verdict, word, targets }) => {
-    const result = RESULT_OF_WORD[word]
+    const result = toMark(RESULT_OF_WORD[word], { adminSubject })
     const sign = `<span aria-hidden="true">${SIGNS[result]}</span>`
     const links = installationLinksHtml(targets, shown?.name, `installations ${verdict}`)
     return `<tr><th scope="row" class="${result}">${sign} ${escapeXml(capitalize(verdict))}</th><td>${links}</td></tr>`
@@ -118,7 +121,7 @@ function installationLinksHtml(names: readonly string[], shownName: string | und
 }
 
 function installationLinkHtml(name: string, isShown: boolean): string {
-  const address = escapeXml(linkToCommand(ANSWER_COMMANDS.chooseInstallation, name))
+  const address = escapeXml(formatCommandUri(ANSWER_COMMANDS.chooseInstallation, name))
   return `<a href="${address}" title="Show the reasons" aria-current="${isShown}">${escapeXml(titleOfTarget(name))}</a>`
 }
 
@@ -140,6 +143,7 @@ const labelHtml = (text: string): string => `<span class="label">${escapeXml(tex
 
 const ROW_SIGNS: Readonly<Record<TreeRow['sign'], { sign: string; spoken: string }>> = {
   match: { sign: SIGNS.match, spoken: 'matches' },
+  danger: { sign: SIGNS.danger, spoken: 'leads to cluster-admin' },
   'no-match': { sign: SIGNS['no-match'], spoken: 'does not match' },
   denies: { sign: SIGNS['no-match'], spoken: 'denies' },
   near: { sign: SIGNS['no-match'], spoken: 'almost matches' },
@@ -172,5 +176,5 @@ function rowHtml(row: TreeRow): string {
 
 function rowLinkHtml({ label, place, answer }: TreeRow): string {
   if (answer === undefined) return sentencePartHtml({ text: label, ...(place && { place }) })
-  return `<a href="${escapeXml(linkToCommand(ANSWER_COMMANDS.chooseRequest, answer))}">${escapeXml(label)}</a>`
+  return `<a href="${escapeXml(formatCommandUri(ANSWER_COMMANDS.chooseRequest, answer))}">${escapeXml(label)}</a>`
 }

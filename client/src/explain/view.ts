@@ -1,9 +1,12 @@
 import { commands, type ExtensionContext, type WebviewView, window } from 'vscode'
 import { PROGRESS_DELAY_MS } from '../../../server/src/base/progress.ts'
 import { showProgress } from '../base/notifications.ts'
+import { serializeRuns } from '../base/serially.ts'
 import { EDIT_COMMANDS, editsHtml } from '../edits/page.ts'
 import { runListedCommand } from '../page/buttons.ts'
+import { createFileFinder } from '../page/find-file.ts'
 import { REVEAL, renderPageHtml } from '../page/html.ts'
+import { linkNamedPlaces } from '../page/named-places.ts'
 import { newNonce } from '../page/panel.ts'
 import type { ServerActivity } from '../server/activity.ts'
 import type { EditOffers } from './allow-offers.ts'
@@ -56,15 +59,15 @@ export function createExplainView(
   function render(): string {
     if (waitCount > 0) return waitingHtml(activityText)
     if (!session.current) return WELCOME_HTML
-    const edits = offers.current && editsHtml(offers.current)
+    const edits = offers.offer.current && editsHtml(offers.offer.current)
     return answerHtml(session.current, canDownload(), edits, offers.applied?.advice)
   }
 
-  function update(): void {
-    const html = render()
+  const update = serializeRuns(async () => {
+    const html = await linkNamedPlaces(render(), createFileFinder(session.current?.uri))
     if (html !== shownHtml) view?.webview.postMessage(html)
     shownHtml = html
-  }
+  })
 
   async function showWhile<T>(work: Promise<T>): Promise<T> {
     let isWaiting = false
@@ -83,7 +86,7 @@ export function createExplainView(
     } finally {
       clearTimeout(timer)
       if (isWaiting) waitCount--
-      update()
+      await update()
     }
   }
 
@@ -130,6 +133,7 @@ export function createExplainView(
     showWhile,
     showTestButton,
     async show(focus) {
+      await update()
       if (focus === 'first field') view?.webview.postMessage(FOCUS_FIRST_FIELD)
       // Unlike `view.show`, this command can be awaited until the editor has been resized.
       await commands.executeCommand(`${ANSWER_VIEW_ID}.focus`)

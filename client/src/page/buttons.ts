@@ -17,6 +17,37 @@ document.addEventListener('click', ({ target }) => {
 })
 `
 
+/** The messages that hide a panel's content while it is computed again, and that show it. */
+export const OUTDATED = 'outdated'
+export const CURRENT = 'current'
+
+/** Runs in each panel. VS Code reloads a page that has changed, so the script restores the folds and the keyboard's focus. */
+export const PANEL_SCRIPT = `
+addEventListener('message', ({ data }) => {
+  document.body.ariaBusy = data === '${OUTDATED}'
+})
+const state = { isOpenById: {}, ...editor?.getState?.() }
+const nameControl = control => control.dataset.action ?? control.getAttribute('href') ?? (control.id || control.textContent)
+const nameFold = fold => fold.dataset.id ?? fold.firstElementChild.textContent
+for (const fold of document.querySelectorAll('details')) fold.open = state.isOpenById[nameFold(fold)] ?? fold.open
+document.addEventListener('click', ({ target }) => {
+  const fold = target.closest('a, summary')?.matches('summary') && target.closest('details')
+  if (fold) state.isOpenById[nameFold(fold)] = !fold.open
+  editor?.setState?.(state)
+})
+document.addEventListener('focusin', ({ target }) => {
+  if (target !== document.body) editor?.setState?.(Object.assign(state, { focused: nameControl(target) }))
+})
+function restoreFocus() {
+  if (!state.focused || !document.hasFocus() || document.activeElement !== document.body) return
+  const controls = [...document.querySelectorAll('a, button, summary, input')]
+  const control = controls.find(control => nameControl(control) === state.focused) ?? document.querySelector('.edit button')
+  control?.focus({ preventScroll: control.matches('a, summary') })
+}
+addEventListener('focus', restoreFocus)
+restoreFocus()
+`
+
 /** Runs the command in a page's message if it is listed. Pages show text from files, so their messages are not trusted. */
 export function runListedCommand(
   message: unknown,

@@ -1,8 +1,11 @@
+import { formatFileLine } from '../../../server/src/api/answer-notes.ts'
 import type { AnswerProvenance } from '../../../server/src/api/target.ts'
 import type { Range } from '../../../server/src/api/text.ts'
+import { formatCommandUri } from '../../../server/src/base/command-uri.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
+import { fileNameOfUri } from '../base/file-names.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
-import { BUTTON_SCRIPT, type PageCommand } from './buttons.ts'
+import { BUTTON_SCRIPT, PANEL_SCRIPT, type PageCommand } from './buttons.ts'
 
 /** The command that links in a page run, with the URI and range of a place. */
 export const REVEAL = 'whichrule.reveal'
@@ -17,7 +20,10 @@ interface PageParts {
   title: string
   nonce: string
   body: string
-  /** A constant text, which must not contain anything from a file. It can use `editor`, VS Code's API for webviews. */
+  /**
+   * A constant text, which must not contain anything from a file. It can use `editor`, VS Code's API for webviews. Default:
+   * the script of a panel.
+   */
   script?: string
 }
 
@@ -25,7 +31,7 @@ interface PageParts {
  * Renders a complete webview page in the editor's theme. Its Content Security Policy blocks everything but the styles
  * and the script with the nonce.
  */
-export function renderPageHtml({ title, nonce, body, script = '' }: PageParts): string {
+export function renderPageHtml({ title, nonce, body, script = PANEL_SCRIPT }: PageParts): string {
   const policy = `default-src 'none'; style-src 'nonce-${nonce}'; script-src 'nonce-${nonce}'`
   return `<!DOCTYPE html>
 <html lang="en">
@@ -42,6 +48,17 @@ ${body}
 <script nonce="${nonce}">${BUTTON_SCRIPT}${script}</script>
 </body>
 </html>`
+}
+
+export const SHOW_OUTPUT = 'whichrule.showOutput'
+
+/** The page that replaces a result which cannot be computed. */
+export function renderProblemPage(title: string, { text, place }: SentencePart, nonce: string): string {
+  const link = place
+    ? sentencePartHtml({ text: formatFileLine(fileNameOfUri(place.uri), place.range), place })
+    : `<a href="${formatCommandUri(SHOW_OUTPUT)}">Show Output</a>`
+  const body = `<h1>${escapeXml(title)}</h1>\n<p class="block for-no-match" role="alert">${escapeXml(text)} ${link}</p>`
+  return renderPageHtml({ title, nonce, body })
 }
 
 /** A table whose cells already contain HTML. */
@@ -78,14 +95,7 @@ export const sentencePartHtml = ({ text, place }: SentencePart): string =>
 export const linkHtml = (html: string, place: NonNullable<SentencePart['place']>, label: string): string =>
   `<a href="${escapeXml(linkTo(place))}" title="${escapeXml(label)}" aria-label="${escapeXml(label)}">${html}</a>`
 
-const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => linkToCommand(REVEAL, uri, range)
-
-/**
- * The address of a link that runs a command, which the panel must list. VS Code decodes it twice, so a percent sign in a
- * parameter, as in "file:///c%3A/", is written as an escape of JSON.
- */
-export const linkToCommand = (command: string, ...parameters: unknown[]): string =>
-  `command:${command}?${encodeURIComponent(JSON.stringify(parameters).replaceAll('%', '\\u0025'))}`
+const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => formatCommandUri(REVEAL, uri, range)
 
 /** A button that runs a command, which the page's panel or view must list. */
 export const buttonHtml = (title: string, action: PageCommand, look: 'primary' | 'secondary' = 'primary'): string =>
@@ -97,6 +107,8 @@ export const foldHtml = (id: string, summaryHtml: string, bodyHtml: string, isOp
 
 const STYLE = `
 body { color: var(--vscode-foreground); font-family: var(--vscode-font-family); font-size: var(--vscode-font-size); overflow-wrap: anywhere; }
+body[aria-busy="true"] main { visibility: hidden; }
+body[aria-busy="true"]::before { content: "Updating..."; position: fixed; top: 1em; }
 pre { overflow-x: auto; }
 h1 { font-size: 1.3em; margin: 1em 0 0.5em; }
 h2 { font-size: 1.1em; margin: 1.5em 0 0.3em; }
@@ -127,9 +139,11 @@ button:focus-visible { outline-offset: 2px; }
   .matrix th + th span { writing-mode: vertical-rl; rotate: 180deg; }
 }
 @media (max-width: 420px) {
-  :is(.names, .levels) thead { display: none; }
-  :is(.names, .levels) tr { display: flex; flex-wrap: wrap; }
-  :is(.names, .levels) td:first-child { width: 100%; border: 0; padding-bottom: 0; }
+  :is(.names, .levels) thead, .log th:first-child { display: none; }
+  :is(.names, .levels, .log) tr { display: flex; flex-wrap: wrap; }
+  .log :is(th + th, td + td) { flex: 1 0 0; min-width: 0; padding-right: 0.3em; }
+  .log tr > :nth-child(2) { flex-grow: 2; overflow-wrap: anywhere; }
+  :is(.names, .levels, .log) td:first-child { width: 100%; border: 0; padding-bottom: 0; }
   :is(.names, .levels) td + td { flex: 1 0 auto; width: auto; }
   table.names td + td { flex-shrink: 1; }
   .levels td:last-child { text-align: right; padding-right: 0; }
@@ -167,13 +181,17 @@ section a:hover, .vscode-high-contrast section a { text-decoration: underline; }
 .installations [aria-current="true"] { font-weight: bold; color: var(--vscode-foreground); background: var(--vscode-list-inactiveSelectionBackground); }
 .block { padding-left: 0.7em; border-left: 3px solid currentcolor; }
 .for-match { border-color: var(--vscode-charts-green); }
-.for-no-match { border-color: var(--vscode-errorForeground); }
+.for-no-match, .for-danger { border-color: var(--vscode-errorForeground); }
 .for-not-reached { border-color: var(--vscode-descriptionForeground); }
 .for-depends { border-color: var(--vscode-editorWarning-foreground); }
 h1 .depends, th.depends, .sign-near, .sign-depends, .side-effect { color: var(--vscode-editorWarning-foreground); }
 .sign-match { color: var(--vscode-charts-green); }
 .neutral :is(.match, .sign-match) { color: inherit; }
-.sign-denies { color: var(--vscode-errorForeground); }
+.sign-denies, .sign-danger { color: var(--vscode-errorForeground); }
+.chain { list-style: none; margin: 0.5em 0; padding: 0; }
+.chain li + li::before { content: "↓" / ""; display: block; padding-left: 0.6em; color: var(--vscode-descriptionForeground); }
+.legend { display: flex; flex-wrap: wrap; gap: 0.2em 1.2em; }
+.alarm b { color: inherit; }
 .buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }
 main:not(.can-add-test) :is(.add-test, .buttons:has(> .add-test:only-child)) { display: none; }
 button[aria-disabled="true"] { opacity: 0.5; cursor: default; }

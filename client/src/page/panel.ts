@@ -7,48 +7,65 @@ import {
   ViewColumn,
   type WebviewPanel,
   window,
-  workspace,
 } from 'vscode'
-import { isSentToServer } from '../base/languages.ts'
 import { serializeRuns } from '../base/serially.ts'
 import type { Server } from '../server/server.ts'
-import { runListedCommand } from './buttons.ts'
-import { REVEAL } from './html.ts'
+import { CURRENT, OUTDATED, runListedCommand } from './buttons.ts'
+import { createFileFinder } from './find-file.ts'
+import { REVEAL, renderProblemPage, SHOW_OUTPUT } from './html.ts'
+import { linkNamedPlaces } from './named-places.ts'
+import type { PageAnswer } from './questions.ts'
+import { onDidChangeInputs } from './questions.ts'
 
-/** A webview panel that refreshes when the files change. It also works in a browser. */
+/** A webview panel that follows the files. It also works in a browser. */
 export interface Panel<Q> {
   show(title: string, question: Q): Promise<void>
+  /** For a change that is not one of the files. */
+  refresh(): Promise<void>
 }
 
-interface PanelSource<Q> {
+interface PanelSource<Q, R> {
   context: ExtensionContext
   server: Server
   viewType: string
   /** Further commands that links and buttons in the page can run. */
   commands?: readonly string[]
-  /** The page for a question and the current files; undefined keeps the old page. */
-  html(question: Q, nonce: string, token: CancellationToken): Promise<string | undefined>
+  ask(question: Q, token: CancellationToken, nonce: string): Promise<PageAnswer<R>>
+  html(result: R, question: Q, nonce: string): string
 }
 
+/** After this time without a new result, the page hides the old one. */
+const OUTDATED_MS = 2_000
+
 /**
- * Creates a reusable webview panel that renders `source.html` for the last query, and refreshes after edits while it is
- * visible. If `html` returns undefined, the old page stays.
+ * Creates a reusable webview panel for the last question. It asks again after each change while it is visible, and shows
+ * either the current result or why there is none.
  */
-export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
-  const { context, server, viewType, html } = source
-  const allowedCommands = [REVEAL, ...(source.commands ?? [])]
+export function createPagePanel<Q extends { uri?: string | undefined }, R>(source: PanelSource<Q, R>): Panel<Q> {
+  const { context, server, viewType } = source
+  const allowedCommands = [REVEAL, SHOW_OUTPUT, ...(source.commands ?? [])]
   let panel: WebviewPanel | undefined
-  let question: { asked: Q } | undefined
+  let question: Q | undefined
   // The nonce is reused across refreshes, so that VS Code does not reload an unchanged page.
   const nonce = newNonce()
-
   let cancellation: CancellationTokenSource | undefined
+  let outdatedTimer: ReturnType<typeof setTimeout> | undefined
 
   const renderPage = serializeRuns(async () => {
     if (!panel?.visible || !question) return
+    const [asked, { title }] = [question, panel]
     cancellation = new CancellationTokenSource()
-    const page = await html(question.asked, nonce, cancellation.token)
-    if (panel && page !== undefined) panel.webview.html = page
+    const { token } = cancellation
+    outdatedTimer ??= setTimeout(() => panel?.webview.postMessage(OUTDATED), OUTDATED_MS)
+    const answer = await source.ask(asked, token, nonce)
+    const html =
+      'problem' in answer ? renderProblemPage(title, answer.problem, nonce) : source.html(answer.result, asked, nonce)
+    const page = await linkNamedPlaces(html, createFileFinder(asked.uri))
+    if (token.isCancellationRequested || !panel) return
+    clearTimeout(outdatedTimer)
+    outdatedTimer = undefined
+    panel.webview.html = page
+    panel.webview.postMessage(CURRENT)
   })
   /** An outdated answer is canceled. The server only starts the next at a pause in typing. */
   const refresh = (): Promise<void> => {
@@ -68,22 +85,19 @@ export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
     newPanel.onDidDispose(() => {
       panel = undefined
       cancellation?.cancel()
+      clearTimeout(outdatedTimer)
+      outdatedTimer = undefined
     })
     newPanel.onDidChangeViewState(refresh)
     newPanel.webview.onDidReceiveMessage(message => runListedCommand(message, allowedCommands, commands.executeCommand))
     return newPanel
   }
 
-  context.subscriptions.push(
-    server.onDidChangeAnswers(refresh),
-    workspace.onDidChangeTextDocument(({ document }) => {
-      if (panel && isSentToServer(document)) refresh()
-    }),
-    { dispose: () => panel?.dispose() },
-  )
+  context.subscriptions.push(onDidChangeInputs(server, refresh), { dispose: () => panel?.dispose() })
   return {
+    refresh,
     async show(title, query) {
-      question = { asked: query }
+      question = query
       panel ??= open(title)
       panel.title = title
       panel.reveal(undefined, true)

@@ -1,4 +1,14 @@
-import { commands, type ExtensionContext, l10n, ProgressLocation, type QuickPickItem, window } from 'vscode'
+import {
+  commands,
+  type ExtensionContext,
+  FileType,
+  l10n,
+  ProgressLocation,
+  type QuickPickItem,
+  Uri,
+  window,
+  workspace,
+} from 'vscode'
 import type { Who } from '../../../server/src/api/permissions.ts'
 import type {
   AllowResult,
@@ -10,8 +20,11 @@ import { applyEditsInWorkspace } from '../base/apply-files.ts'
 import { resolveAskedUri } from '../base/asked-uri.ts'
 import { showProgress } from '../base/notifications.ts'
 import { DOWNLOAD } from '../download/texts.ts'
+import type { EditOffer, FindEdits } from '../edits/offer.ts'
+import { createEditOffer } from '../edits/offer.ts'
 import type { EditPreview } from '../edits/preview.ts'
 import { createPagePanel } from '../page/panel.ts'
+import { askAboutFile } from '../page/questions.ts'
 import type { Server } from '../server/server.ts'
 import { chooseAuditPolicy } from './choose-audit-policy.ts'
 import { renderPermissionsPage } from './page.ts'
@@ -23,8 +36,6 @@ interface PermissionsQuestion {
   who: Who
   logs?: PermissionsParams['logs']
   auditPolicy?: PermissionsParams['auditPolicy']
-  /** The edit that removes the unused permissions. */
-  offer?: AllowResult | undefined
 }
 
 type PageActions = Record<string, (question: PermissionsQuestion) => Promise<unknown>>
@@ -46,25 +57,31 @@ export function registerPermissionCommands(
   preview: EditPreview,
   canReadLogs: boolean,
 ): void {
-  const panel = createPagePanel<PermissionsQuestion>({
+  const offer = createEditOffer(context, server, preview)
+  const panel = createPagePanel<PermissionsQuestion, PermissionsResult>({
     context,
     server,
     viewType: 'whichrule.permissions',
     commands: [DOWNLOAD.command, ...Object.values(USAGE_COMMANDS)],
-    async html(question, nonce, token) {
-      const response = await server.ask<PermissionsResult | null>('whichrule/permissions', toParams(question), token)
-      const options = { canDownload: server.canDownload(), canReadLogs, offer: question.offer }
-      return response ? renderPermissionsPage(titleOf(question.who), response, nonce, options) : undefined
-    },
+    ask: (question, token) => askAboutFile(server, 'whichrule/permissions', toParams(question), token),
+    html: (permissions, { who }, nonce) =>
+      renderPermissionsPage(titleOf(who), permissions, nonce, {
+        canDownload: server.canDownload(),
+        canReadLogs,
+        offer: offer.current,
+      }),
   })
   let current: PermissionsQuestion | undefined
   const show = (question: PermissionsQuestion) => {
     current = question
+    offer.withdraw()
     return panel.show(titleOf(question.who), question)
   }
   const onPage = (command: string, run: (question: PermissionsQuestion) => Promise<unknown>) =>
     commands.registerCommand(command, () => current && run(current))
+  const actions = { ...createLogActions(server, show), ...createPruneActions(server, offer, preview) }
   context.subscriptions.push(
+    offer.onDidChange(panel.refresh),
     commands.registerCommand('whichrule.showPermissions', async (uriArgument?: unknown) => {
       const uri = await resolveAskedUri(uriArgument)
       if (uri === undefined) return
@@ -72,7 +89,7 @@ export function registerPermissionCommands(
       const who = await askForWho(server, uri)
       if (who) await show({ uri, who })
     }),
-    ...Object.entries(createUsageActions(server, preview, show)).map(([command, run]) => onPage(command, run)),
+    ...Object.entries(actions).map(([command, run]) => onPage(command, run)),
   )
 }
 
@@ -81,22 +98,22 @@ function createLogActions(server: Server, show: (question: PermissionsQuestion) 
   // The server keeps the result, so the page's own request is quick, and no keystroke cancels the reading.
   const readAndShow = async (question: PermissionsQuestion) => {
     const result = await showProgress(ProgressLocation.Notification, l10n.t('Reading audit logs'), async token => {
-      const answer = await server.ask<PermissionsResult | null>('whichrule/permissions', toParams(question), token)
+      const answer = await askAboutFile<PermissionsResult>(server, 'whichrule/permissions', toParams(question), token)
       return token.isCancellationRequested ? undefined : answer
     })
     if (result) await show(question)
-    return result?.usage
+    return result && 'result' in result ? result.result.usage : undefined
   }
   const selectPolicy = async (question: PermissionsQuestion) => {
     const choice = await chooseAuditPolicy()
-    if (choice) await readAndShow({ ...question, ...choice, offer: undefined })
+    if (choice) await readAndShow({ ...question, ...choice })
   }
   const selectLogs = async (previous: PermissionsQuestion, canSelectFolders: boolean) => {
     const kinds = { canSelectFolders, canSelectFiles: !canSelectFolders }
     const files = await window.showOpenDialog({ ...kinds, canSelectMany: true, title: l10n.t('Select audit logs') })
     if (!files) return
     const logs = { files: files.map(file => ({ uri: file.toString() })), selectedAt: Date.now() }
-    const question = { ...previous, logs, offer: undefined }
+    const question = { ...previous, logs }
     if ((await readAndShow(question))?.needsAuditPolicy) await selectPolicy(question)
   }
   return {
@@ -106,31 +123,37 @@ function createLogActions(server: Server, show: (question: PermissionsQuestion) 
   }
 }
 
-/** The buttons of the page's part about audit logs, by their commands. */
-function createUsageActions(
-  server: Server,
-  preview: EditPreview,
-  show: (question: PermissionsQuestion) => Promise<void>,
-): PageActions {
-  const dropOffer = async (question: PermissionsQuestion) => {
-    await preview.close()
-    await show({ ...question, offer: undefined })
-  }
+/** The buttons that find and apply the edit that removes the unused permissions. */
+function createPruneActions(server: Server, offer: EditOffer, preview: EditPreview): PageActions {
   return {
-    ...createLogActions(server, show),
     async [USAGE_COMMANDS.prune](question) {
-      const offer = await showProgress(ProgressLocation.Window, l10n.t('Looking for an edit'), token =>
-        server.ask<AllowResult | null>('whichrule/prune', toParams(question), token),
+      const find: FindEdits = async token => {
+        const answer = await askAboutFile<AllowResult>(server, 'whichrule/prune', toParams(question), token)
+        return 'result' in answer ? answer.result : undefined
+      }
+      const result = await showProgress(ProgressLocation.Window, l10n.t('Looking for an edit'), find)
+      if (result) offer.set(result, find)
+    },
+    [USAGE_COMMANDS.openDiff]: async () => offer.current?.edits[0] && (await preview.open(offer.current.edits[0])),
+    async [USAGE_COMMANDS.apply]({ logs }) {
+      // A later event can show that a permission is needed.
+      if (logs && (await mayHaveChanged(logs))) logs.selectedAt = Date.now()
+      const edit = await showProgress(ProgressLocation.Window, l10n.t('Checking the edit'), token =>
+        offer.take(0, token),
       )
-      if (offer) await show({ ...question, offer })
+      await preview.close()
+      if (edit) await applyEditsInWorkspace(edit.files)
     },
-    [USAGE_COMMANDS.openDiff]: async ({ offer }) => offer?.edits[0] && (await preview.open(offer.edits[0])),
-    async [USAGE_COMMANDS.apply](question) {
-      await dropOffer(question)
-      await applyEditsInWorkspace(question.offer?.edits[0]?.files ?? [])
-    },
-    [USAGE_COMMANDS.cancel]: dropOffer,
+    [USAGE_COMMANDS.cancel]: async () => offer.withdraw(),
   }
+}
+
+/** The time of a folder does not show changes of its files. */
+async function mayHaveChanged({ files, selectedAt }: NonNullable<PermissionsParams['logs']>): Promise<boolean> {
+  const stats = await Promise.allSettled(files.map(({ uri }) => workspace.fs.stat(Uri.parse(uri))))
+  return stats.some(
+    stat => stat.status === 'rejected' || stat.value.type !== FileType.File || stat.value.mtime >= selectedAt,
+  )
 }
 
 /**

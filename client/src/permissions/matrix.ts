@@ -9,14 +9,11 @@ type Entry = MarkedPermission['actions'][number] & { permission: MarkedPermissio
 
 export const DANGER = '<b class="alarm">!</b>'
 
-/** Verbs without a column, such as bind and "*", share the last one. */
-const columnOf = ({ verb }: Entry): string => (COLUMNS.includes(verb) ? verb : 'other')
-const COLUMNS: readonly string[] = [...USUAL_VERBS, 'other']
-
 /** A row for each resource in each namespace, and a column for each verb that occurs. */
 export function renderPermissionMatrix(permissions: readonly MarkedPermission[]): string {
   const entries = permissions.flatMap(permission => permission.actions.map(action => ({ ...action, permission })))
-  const columns = COLUMNS.filter(column => entries.some(entry => columnOf(entry) === column))
+  const verbs = new Set(entries.map(({ verb }) => verb))
+  const columns = [...new Set([...USUAL_VERBS.filter(verb => verbs.has(verb)), ...[...verbs].sort()])]
   const tableBodies = Array.from(
     groupBy(entries, ({ permission }) => formatNamespace(permission.namespace)),
     ([namespaceLabel, namespaceEntries]) => {
@@ -27,8 +24,10 @@ export function renderPermissionMatrix(permissions: readonly MarkedPermission[])
       return `<tbody>${[head, ...rows.map(([title, row]) => rowHtml(title, row, columns))].join('\n')}</tbody>`
     },
   )
-  const heads = columns.map(column => `<th scope="col"><span>${column}</span></th>`).join('')
-  return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${tableBodies.join('')}</table>`
+  const heads = columns
+    .map(column => `<th scope="col"><span>${escapeXml(column === '*' ? 'all' : column)}</span></th>`)
+    .join('')
+  return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${tableBodies.join('')}</table>\n${legendHtml(entries)}`
 }
 
 const titleOf = ({ shortRequestTarget, permission: { onlyIn } }: Entry): string =>
@@ -40,10 +39,7 @@ const rankOf = (row: readonly Entry[]): number => (row.some(({ danger }) => dang
 function rowHtml(title: string, row: readonly Entry[], columns: readonly string[]): string {
   const limits = [...new Set(row.flatMap(({ permission }) => permission.limits ?? []))].map(limit => ` (${limit})`)
   const head = escapeXml(title + limits.join('')).replaceAll(/\(.*?\)+/g, '<span class="notes">$&</span>')
-  const cells = columns.map(column => {
-    const cellEntries = row.filter(entry => columnOf(entry) === column)
-    return `<td>${Array.from(groupBy(cellEntries, ({ verb }) => verb).values(), cellHtml).join(' ')}</td>`
-  })
+  const cells = columns.map(column => `<td>${cellHtml(row.filter(({ verb }) => verb === column))}</td>`)
   return `<tr><th scope="row">${head}</th>${cells.join('')}</tr>`
 }
 
@@ -52,9 +48,8 @@ function cellHtml(grants: readonly Entry[]): string {
   const [first] = grants
   if (!first) return ''
   const { requestTarget, danger, permission } = first
-  const verb = first.verb === '*' ? 'all' : first.verb
   const tooltipLines = [
-    `${first.verb === '*' ? 'every verb' : verb} on ${requestTarget} ${formatNamespace(permission.namespace)}`,
+    `${first.verb === '*' ? 'every verb' : first.verb} on ${requestTarget} ${formatNamespace(permission.namespace)}`,
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(grants.flatMap(({ usage }) => (usage ? `Audit log: ${usage.text}` : []))),
     ...new Set(
@@ -63,16 +58,45 @@ function cellHtml(grants: readonly Entry[]): string {
       ),
     ),
   ]
-  const name = columnOf(first) === 'other' ? escapeXml(verb) : ''
-  const html = [danger && DANGER, name, usageSignHtml(grants)].filter(Boolean).join(' ') || '✓'
-  return linkHtml(html, permission, tooltipLines.join('.\n'))
+  return linkHtml(markHtml(findUse(grants), danger !== undefined), permission, tooltipLines.join('.\n'))
 }
 
 export const UNUSED = '<b class="closes">×</b>'
 
-/** Marks a verb without an event. It is only unused if every rule that grants it is. */
-function usageSignHtml(grants: readonly Entry[]): string {
-  if (grants.every(({ usage }) => usage?.status === 'unused')) return UNUSED
+/** What a cell says. Without a log, and for a role that no file has, that is only "allowed". */
+const USES = {
+  allowed: { html: '✓', meaning: 'allowed' },
+  used: { html: '●', meaning: 'used' },
+  unused: { html: UNUSED, meaning: 'unused' },
+  unknown: { html: '<b class="none">?</b>', meaning: 'use not known' },
+}
+
+type Use = (typeof USES)[keyof typeof USES]
+
+/** A verb is only unused if every rule that grants it is. */
+function findUse(grants: readonly Entry[]): Use {
+  if (grants.every(({ usage }) => usage?.status === 'unused')) return USES.unused
   const statuses = grants.flatMap(({ usage }) => usage?.status ?? [])
-  return statuses.length > 0 && !statuses.includes('used') ? '<b class="none">?</b>' : ''
+  if (statuses.length === 0) return USES.allowed
+  return statuses.includes('used') ? USES.used : USES.unknown
+}
+
+/** A dangerous permission has its mark in a red box. */
+function markHtml(use: Use, isDangerous: boolean): string {
+  if (!isDangerous) return use.html
+  return use === USES.allowed ? DANGER : `<b class="alarm">${use.html}</b>`
+}
+
+/** Explains the marks that the table has. */
+function legendHtml(entries: readonly Entry[]): string {
+  const cells = [
+    ...groupBy(entries, entry => JSON.stringify([entry.permission.namespace, titleOf(entry), entry.verb])).values(),
+  ]
+  const items = [false, true].flatMap(isDangerous => {
+    const uses = new Set(cells.filter(([first]) => (first?.danger !== undefined) === isDangerous).map(findUse))
+    return Object.values(USES)
+      .filter(use => uses.has(use))
+      .map(use => `<span>${markHtml(use, isDangerous)} ${isDangerous ? 'dangerous, ' : ''}${use.meaning}</span>`)
+  })
+  return `<p class="legend notes">${items.join(' ')}</p>`
 }

@@ -111,7 +111,7 @@ function grantHtml(holder: Holder): string {
 }
 
 const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
-  ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
+  ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. To see fewer, use Select Target...`]),
   ...formatDependsOnLines(dependsOn),
   ...formatTargetNotes(about),
 ]

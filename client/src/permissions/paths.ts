@@ -1,5 +1,6 @@
 /** Renders paths to cluster-admin: that of one user, and those of everyone. */
 
+import type { AdminChain } from '../../../server/src/api/admin-paths.ts'
 import {
   formatAdminStep,
   listPathSections,
@@ -13,17 +14,19 @@ import type { PermissionsResult } from '../../../server/src/lsp/protocol.ts'
 import { notesHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
 import { DANGER } from './matrix.ts'
 
-export function renderUserPath({
-  title,
-  isCertain,
-  steps,
-  notes,
-}: NonNullable<PermissionsResult['adminPath']>): string {
+export function renderUserPath({ title, notes, ...chain }: NonNullable<PermissionsResult['adminPath']>): string {
   return [
-    `<p class="change">${isCertain ? DANGER : '<b class="sign-depends">?</b>'} <b>${escapeXml(withPeriod(title))}</b></p>`,
-    `<ol>${steps.map(step => `<li>${sentencePartHtml(step)}</li>`).join('')}</ol>`,
+    `<p class="change">${chain.isCertain ? DANGER : '<b class="sign-depends">?</b>'} <b>${escapeXml(withPeriod(title))}</b></p>`,
+    renderAdminChain(chain),
     notesHtml(notes.map(note => escapeXml(withPeriod(note)))),
   ].join('\n')
+}
+
+/** Renders a path from a subject to cluster-admin, with a link to its binding and to the rule of each step. */
+export function renderAdminChain({ subject, isCertain, links }: AdminChain): string {
+  const goal = isCertain ? '<b class="danger">cluster-admin</b>' : '<b class="sign-depends">possibly cluster-admin</b>'
+  const items = [`<b>${escapeXml(subject)}</b>`, ...links.map(sentencePartHtml), goal].map(html => `<li>${html}</li>`)
+  return `<ol class="chain" aria-label="Path to cluster-admin">${items.join('')}</ol>`
 }
 
 const grantHtml = ({ via, uri, range }: AdminStep): string =>

@@ -1,7 +1,8 @@
+import { formatCommandUri } from '../../../server/src/base/command-uri.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { ReachElsewhere, ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
-import { linkToCommand, REVEAL, sentencePartHtml } from '../page/html.ts'
+import { REVEAL, sentencePartHtml } from '../page/html.ts'
 
 /** The command that explains a request, with the URI of the file and the request. */
 export const EXPLAIN = 'whichrule.showWhy'
@@ -70,7 +71,7 @@ function renderExplainLink(pair: ReachPair, uri: string): string {
 }
 
 const linkToPair = ({ request, place }: ReachPair, uri: string): string =>
-  request === undefined ? linkToCommand(REVEAL, place?.uri, place?.range) : linkToCommand(EXPLAIN, uri, request)
+  request === undefined ? formatCommandUri(REVEAL, place?.uri, place?.range) : formatCommandUri(EXPLAIN, uri, request)
 
 export const OVERVIEW_STYLE = `
 main { max-width: 60em; }

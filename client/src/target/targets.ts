@@ -1,7 +1,8 @@
-import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, Uri, window, workspace } from 'vscode'
+import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, type Uri, workspace } from 'vscode'
 import type { CurrentTarget, SelectedTarget, SelectResult } from '../../../server/src/lsp/protocol.ts'
-import { isSentToServer } from '../base/languages.ts'
+import { resolveAskedUri } from '../base/asked-uri.ts'
 import { notify, showProgress } from '../base/notifications.ts'
+import { loadFile } from '../page/questions.ts'
 import type { Policies } from '../server/policies.ts'
 import type { Server } from '../server/server.ts'
 import { showTargetPicker } from './choose.ts'
@@ -31,15 +32,12 @@ export function registerTargetCommands(context: ExtensionContext, server: Server
   }
 
   async function chooseTarget(): Promise<void> {
-    const document = window.activeTextEditor?.document
-    if (!document || !isSentToServer(document))
-      return void notify('information', l10n.t('Open a manifest first. It determines which files are read.'))
+    const askedUri = await resolveAskedUri(undefined)
+    if (askedUri === undefined) return
     await server.start()
-    const isVirtualDocument = document.uri.scheme === 'whichrule'
     const previousSelection = context.workspaceState.get<Selected>(SELECTED)
-    const uri = isVirtualDocument && previousSelection ? previousSelection.uri : document.uri.toString()
-    // The server only answers for files that are loaded.
-    if (isVirtualDocument) await workspace.openTextDocument(Uri.parse(uri))
+    const uri = askedUri.startsWith('whichrule:') && previousSelection ? previousSelection.uri : askedUri
+    await loadFile(uri)
     await showTargetPicker({ server, textDocument: { uri }, select: selection => select({ uri, selection }) })
   }
 

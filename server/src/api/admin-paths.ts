@@ -1,7 +1,9 @@
 /** Groups the paths to cluster-admin, for the terminal and the editor. */
 
 import { formatHolderAddress } from './answer-notes.ts'
+import type { Explanation, TraceStep } from './explanation.ts'
 import type { AdminStep, Holder, Holders } from './permissions.ts'
+import type { Range } from './text.ts'
 
 /** Subjects of one kind whose paths have the same steps. */
 export interface PathGroup {
@@ -58,3 +60,26 @@ export const listShownSteps = ({ steps }: PathGroup): AdminStep[] => steps.filte
 /** "create on jobs: can run a pod as mill/mover" */
 export const formatAdminStep = ({ subject, permission, effect }: AdminStep, index: number): string =>
   `${permission}: ${index === 0 ? '' : `${subject} `}${effect}`
+
+/** The path of one subject, from its binding to cluster-admin. */
+export interface AdminChain {
+  subject: string
+  isCertain: boolean
+  links: { text: string; place?: { uri: string; range: Range } }[]
+}
+
+/** Returns undefined unless the answer has a path, or a possible one. */
+export function readAdminChain({ adminSubject: subject, trace }: Explanation): AdminChain | undefined {
+  if (subject === undefined) return undefined
+  const path = trace.find(({ result, steps }) => result !== 'no-match' && steps)
+  if (!path) return undefined
+  const toLink = (text: string, { role, uri, range }: TraceStep) => ({
+    text,
+    ...((role === 'rule' || role === 'policy') && { place: { uri, range } }),
+  })
+  return {
+    subject,
+    isCertain: path.result === 'match',
+    links: [toLink(path.label, path), ...(path.steps ?? []).map(step => toLink(`${step.label}: ${step.reason}`, step))],
+  }
+}

@@ -50,8 +50,6 @@ const describeFact = (label: string, sentence: string): ReasonWords => ({
 
 const labelUnknown = (about: string | undefined): string => (about === undefined ? 'unknown' : `unknown: ${about}`)
 
-const RUN_CHECK = '"whichrule check" shows the error.'
-
 const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
   'not-downloaded': describeState('not downloaded'),
   missing: describeState('not in these files'),
@@ -62,7 +60,7 @@ const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
   rejected: {
     label: about => `${about} rejects it`,
     sentence: about => `${about} rejects it`,
-    advice: RUN_CHECK,
+    advice: 'Check the file to see the error.',
   },
   'cannot-render': { label: () => 'cannot be rendered', sentence: (about = 'It') => `${about} cannot be rendered` },
   'required-values': {

@@ -31,12 +31,7 @@ async function resolveAction(answer: unknown) {
   const askOrFail = vi.fn().mockResolvedValue(answer)
   const server: Pick<Server, 'askOrFail'> = { askOrFail }
   const context = { subscriptions: [] as unknown } as ExtensionContext
-  const middleware = createCodeActionMiddleware(
-    context,
-    command => command,
-    server,
-    () => undefined,
-  )
+  const middleware = createCodeActionMiddleware(context, command => command, server)
   const action = new CodeAction('Fix')
   const document = { uri: URI as unknown } as TextDocument
   const token = {} as CancellationToken

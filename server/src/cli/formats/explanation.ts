@@ -7,6 +7,7 @@ import {
   formatProvenanceLine,
   RESULT_OF_WORD,
   SIGNS,
+  toMark,
 } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { attributeToShown, narrowToShown } from '../../api/installations.ts'
@@ -128,7 +129,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
       ...listShownSentences(explanation).map(sentence => formatSentence(sentence, paint, view)),
       ...explanation.notes.map(toPrintableLine),
       ...details.map(line => paint.dim(toPrintableLine(line))),
-      ...drawTree(toBranches(outlineAnswer(shown), paint, view)),
+      ...drawTree(toBranches(outlineAnswer(shown), { paint, view, explanation })),
       '',
     ].join('\n')
   })
@@ -136,10 +137,11 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
 }
 
 /** Formats one line for each verdict of installations that disagree. */
-function formatTable({ table = [] }: Explanation, paint: Paint, { isVerbose }: View): string[] {
+function formatTable(explanation: Explanation, paint: Paint, { isVerbose }: View): string[] {
+  const { table = [] } = explanation
   const padVerdict = createColumn(table.map(({ verdict }) => verdict))
   return table.map(({ verdict, word, targets }) => {
-    const result = RESULT_OF_WORD[word]
+    const result = toMark(RESULT_OF_WORD[word], explanation)
     const names = toPrintableLine(isVerbose ? targets.map(titleOfTarget).join(', ') : formatTargetNames(targets))
     return `  ${paint.result(result, `${SIGNS[result]} ${padVerdict(capitalize(verdict))}`)}   ${names}`
   })
@@ -159,13 +161,20 @@ function placeOf({ role, uri, range }: TraceStep, { nameObject }: View): string 
   return toPrintableLine(nameObject?.(uri, range) ?? formatFileLine(uri, range))
 }
 
+interface TreeStyle {
+  paint: Paint
+  view: View
+  explanation: Explanation
+}
+
 interface Branch {
   line: string
   below: Branch[]
 }
 
 /** Converts outline rows to tree branches. Without --verbose, only expanded rows show their children. */
-function toBranches(outlineRows: readonly OutlineRow[], paint: Paint, view: View, parentPlace = ''): Branch[] {
+function toBranches(outlineRows: readonly OutlineRow[], style: TreeStyle, parentPlace = ''): Branch[] {
+  const { paint, view, explanation } = style
   // A row without a step is a summary such as "3 other rules", which --verbose replaces with its children.
   const rows = outlineRows.flatMap((row): OutlineRow[] => (view.isVerbose && !('step' in row) ? row.children : [row]))
   const labels = rows.map(row => toPrintableLine('step' in row ? row.step.label : row.label))
@@ -179,11 +188,12 @@ function toBranches(outlineRows: readonly OutlineRow[], paint: Paint, view: View
       }
     const { step, isOpen: isExpanded, children } = row
     const place = placeOf(step, view)
-    const sign = paint.result(step.denies ? 'no-match' : step.result, SIGNS[step.result])
+    const mark = toMark(step.result, explanation)
+    const sign = paint.result(step.denies ? 'no-match' : mark, SIGNS[mark])
     const line = `${sign} ${label}  ${toPrintableLine(step.reason)}`.trimEnd()
     return {
       line: place === '' || place === parentPlace ? line : `${line}  ${paint.dim(place)}`,
-      below: isExpanded || view.isVerbose ? toBranches(children, paint, view, place) : [],
+      below: isExpanded || view.isVerbose ? toBranches(children, style, place) : [],
     }
   })
 }

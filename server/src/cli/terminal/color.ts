@@ -1,4 +1,4 @@
-import type { TraceStep } from '../../api/explanation.ts'
+import type { Mark } from '../../api/answer-notes.ts'
 import type { Severity } from '../../api/problem.ts'
 
 /** Colors text for a terminal, or leaves it as it is. Colors only repeat what words and signs say. */
@@ -6,13 +6,13 @@ export interface Paint {
   bold(text: string): string
   dim(text: string): string
   severity(severity: Severity, text: string): string
-  result(result: TraceStep['result'], text: string): string
+  result(result: Mark, text: string): string
 }
 
 const ESCAPE = '\u001b['
 const RESET = { color: `${ESCAPE}39m`, weight: `${ESCAPE}22m` }
 const SEVERITY: Record<Severity, number> = { error: 31, warning: 33, information: 36, hint: 34 }
-const RESULT: Record<TraceStep['result'], number> = { match: 32, 'no-match': 31, depends: 33, 'not-reached': 90 }
+const RESULT: Record<Mark, number> = { match: 32, danger: 31, 'no-match': 31, depends: 33, 'not-reached': 90 }
 
 /** Every sequence that a Paint writes. */
 export const COLOUR_CODES: ReadonlySet<string> = new Set([

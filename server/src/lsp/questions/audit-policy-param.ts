@@ -1,8 +1,10 @@
 /** Reads the audit policy that the user has chosen for a comparison with logs. */
 
+import { fileNameOfPath } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { describeSystemError, readStream } from '../../node/files/read-file.ts'
+import { resolvePath } from '../../workspace/files/paths.ts'
 import { fileOfText } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
 import { isObject } from '../connection/params.ts'
@@ -30,6 +32,6 @@ export async function readAuditPolicyParam(
     const { text } = decodeText(await readStream(host.logs.open(uri), INPUT_LIMITS.smallFileBytes))
     return { snapshot: snapshot.withFiles([[uri, fileOfText({ uri, text })]]), auditPolicy: uri }
   } catch (error) {
-    return { snapshot, problem: `${uri} cannot be read: ${describeSystemError(error)}.` }
+    return { snapshot, problem: `${fileNameOfPath(resolvePath(uri))} cannot be read: ${describeSystemError(error)}.` }
   }
 }

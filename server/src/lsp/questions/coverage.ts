@@ -1,11 +1,12 @@
 import { formatDecidingRule, formatRecordedLevel } from '../../analyzers/shared/recordings.ts'
+import { checkDocument } from '../../features/check/diagnostics.ts'
 import { computeCoverage } from '../../features/query/coverage.ts'
 import { formatCoverageLimits, formatCoveragePhrase, groupCoverageRows } from '../../features/query/coverage-rows.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { supportedObjects } from '../../workspace/snapshot/supported-objects.ts'
 import { atEntry } from '../../yaml/path.ts'
-import type { CoverageResult, CoverageRow, ReachPart } from '../protocol.ts'
+import type { CoverageResult, CoverageRow, ReachPart, UnusablePolicy } from '../protocol.ts'
 import type { OpenText } from '../session/session.ts'
 
 export const findFirstAuditPolicy = (text: OpenText): KubernetesObject | undefined => listAuditPolicies(text)[0]
@@ -16,11 +17,11 @@ const listAuditPolicies = ({ uri, stream }: OpenText): KubernetesObject[] =>
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
 /** Answers whichrule/coverage: the level at which the file's audit policy logs each security-relevant operation. */
-export function handleCoverage(text: OpenText): CoverageResult | null {
+export function handleCoverage(text: OpenText): CoverageResult | UnusablePolicy {
   const policies = listAuditPolicies(text)
   const [policy] = policies
   const coverage = policy && computeCoverage(policies, { ...text.options, operations: text.scope.settings.operations })
-  if (!coverage) return null
+  if (!coverage) return describeUnusablePolicy(text)
   const locateRule = createRuleLocator(text, policy)
   const note = formatCoverageLimits(coverage)
   return {
@@ -30,9 +31,19 @@ export function handleCoverage(text: OpenText): CoverageResult | null {
   }
 }
 
+/** Says why a file has no audit policy that can be evaluated. */
+export function describeUnusablePolicy(text: OpenText): UnusablePolicy {
+  const { uri, stream, options, session } = text
+  const document = stream.documents[findFirstAuditPolicy(text)?.index ?? 0]
+  const problems = document ? checkDocument(uri, document, { ...options, as: 'audit-policy' }) : []
+  const error = problems.find(({ severity }) => severity === 'error')
+  if (!error) return { unusable: { text: 'This file has no audit policy that kube-apiserver accepts.' } }
+  return { unusable: { text: error.message, place: { uri, range: session.converter.toClient(stream, error.range) } } }
+}
+
 type LocateRule = (ruleIndex: number) => ReachPart['place']
 
-function createRuleLocator({ uri, stream, session }: OpenText, policy: KubernetesObject): LocateRule {
+export function createRuleLocator({ uri, stream, session }: OpenText, policy: KubernetesObject): LocateRule {
   const findRange = createRangeFinder(policy)
   return ruleIndex => {
     const range = findRange(atEntry([...policy.path, 'rules', ruleIndex]))

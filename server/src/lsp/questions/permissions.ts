@@ -1,4 +1,5 @@
 import type { CancellationToken } from 'vscode-languageserver'
+import { readAdminChain } from '../../api/admin-paths.ts'
 import { ADMIN_REQUEST } from '../../api/admin-request.ts'
 import { attributeToShown } from '../../api/installations.ts'
 import type { Holders, Who } from '../../api/permissions.ts'
@@ -99,18 +100,10 @@ function* findAdminPath(who: Who, snapshot: Snapshot, options: ExplainSettings):
   const [answer] = doubt ? [] : yield* explainRequest(request, snapshot, options)
   const row = answer?.table?.find(({ word }) => word === 'Allowed')?.targets[0]
   const [shown] = row === undefined ? [answer] : yield* explainRequest(request, snapshot, { ...options, row })
-  const path = shown?.trace.find(({ result, steps }) => result !== 'no-match' && steps)
-  if (!shown || !path) return undefined
+  const chain = shown && readAdminChain(shown)
+  if (!chain) return undefined
   const [reason, ...notes] = shown.sentences.map(sentence => sentence.text)
-  return {
-    title: attributeToShown(reason ?? '', shown),
-    isCertain: path.result === 'match',
-    steps: (path.steps ?? []).map(({ role, label, reason: effect, uri, range }) => ({
-      text: `${label}: ${effect}`,
-      ...(role === 'rule' && { place: { uri, range } }),
-    })),
-    notes,
-  }
+  return { ...chain, title: attributeToShown(reason ?? '', shown), notes }
 }
 
 const countLeftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>

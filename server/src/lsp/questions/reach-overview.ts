@@ -1,22 +1,21 @@
-import type { Reach, ReachAddresses, ReachWorkload } from '../../api/reach.ts'
+import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatQuantity, listFirstNames } from '../../base/wording.ts'
-import { parseIp } from '../../kubernetes/ip.ts'
 import { listElsewhere } from '../../output/connections/elsewhere.ts'
-import { type PeerConnection, type PeerMember, sortPeers } from '../../output/connections/overview/connections.ts'
+import { type PeerConnection, sortPeers } from '../../output/connections/overview/connections.ts'
 import { listPeerTitles } from '../../output/connections/overview/names.ts'
 import { buildOverview, OVERVIEW_SIGNS, type OverviewRow } from '../../output/connections/overview/overview.ts'
 import { formatReachTitle, reachOverviewNotes, splitPageNotes } from '../../output/connections/picture/notes.ts'
-import { verdictReasonParts } from '../../output/connections/words.ts'
-import { parseConnectionEnd } from '../../request/line/connection.ts'
+import { ASK_FOR_FOCUS, verdictReasonParts } from '../../output/connections/words.ts'
 import type { ReachOverview, ReachOverviewRow, ReachPair } from '../protocol.ts'
+import { formatPairRequest } from './reach-requests.ts'
 
 /** Builds the same connection overview as the command line, and adds an explain request to each pair. */
 export function toReachOverview(reach: Reach): ReachOverview {
   const { sections: certainSections, uncertain, denied: deniedSummary } = buildOverview(reach)
   const sections = uncertain ? [...certainSections, { ...uncertain, isFolded: true as const }] : certainSections
   const omittedRowCount = sections.reduce((sum, { rows }) => sum + Math.max(rows.length - DISPLAY_LIMITS.entries, 0), 0)
-  const elsewhere = listElsewhere(reach, DISPLAY_LIMITS.entries)
+  const elsewhere = listElsewhere(reach, DISPLAY_LIMITS.entries, ASK_FOR_FOCUS)
   return {
     title: formatReachTitle(reach),
     sections: sections.map(({ rows, ...section }) => ({
@@ -54,10 +53,8 @@ function toRow(reach: Reach, { connections, ...row }: OverviewRow): ReachOvervie
 function toPair(reach: Reach, connection: PeerConnection): ReachPair {
   const { from, to } = connection
   const text = [from, to].map(peer => listFirstNames(listPeerTitles([peer]))).join(' → ')
-  // For a connection within one peer group, the first and last members are used, so that the ends differ if possible.
-  const ends = [from.members[0], from === to ? to.members.at(-1) : to.members[0]]
-  const [source, destination] = ends.map(end => end && nameInRequest(end))
-  if (source && destination) return { text, request: `${source} -> ${destination}` }
+  const request = formatPairRequest(from.members, to.members)
+  if (request) return { text, request }
   return { text, ...findDecidingPlace(reach, connection) }
 }
 
@@ -71,38 +68,4 @@ function findDecidingPlace(reach: Reach, { from, to, verdict }: PeerConnection):
   )
   const [deciding] = [...rulesAndPolicies, ...[...from.members, ...to.members].filter(end => 'uri' in end)]
   return deciding ? { place: { uri: deciding.uri, range: deciding.range } } : {}
-}
-
-/**
- * Returns how a request names one end of a connection. Returns undefined for an end that a request cannot name, such as
- * the pods of a rule's peer or "*.example.com".
- */
-function nameInRequest(end: PeerMember): string | undefined {
-  if ('uri' in end) return nameWorkload(end)
-  if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)
-  return end.requestName !== undefined && isValidEnd(end.requestName) ? end.requestName : undefined
-}
-
-function nameWorkload({ title, namespace, podLabels }: ReachWorkload): string | undefined {
-  if (!podLabels) return isValidEnd(title) ? title : undefined
-  const labels = Object.entries(podLabels).map(([key, value]) => `${key}=${value}`)
-  const text = `${namespace === '' ? '' : `${namespace}/`}(${labels.join(',')})`
-  return labels.length > 0 && isValidEnd(text) ? text : undefined
-}
-
-const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))
-
-/** This address is reserved for documentation (RFC 5737), so it represents the internet and is not the address of a pod. */
-const EXAMPLE_ADDRESS = '203.0.113.1'
-
-function chooseAddress({ ranges }: ReachAddresses): string | undefined {
-  const hasExample = ranges.some(range => containsAddress(range, EXAMPLE_ADDRESS))
-  return hasExample ? EXAMPLE_ADDRESS : ranges[0]?.split('-')[0]
-}
-
-function containsAddress(range: string, text: string): boolean {
-  const [first, last = first] = range.split('-').map(bound => parseIp(bound))
-  const address = parseIp(text)
-  if (!first || !last || first.family !== address?.family) return false
-  return first.value <= address.value && address.value <= last.value
 }

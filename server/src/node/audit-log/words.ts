@@ -17,6 +17,8 @@ interface LogRow {
   what: string
   /** "" for a source. */
   level: string
+  /** The rule's 0-based index. Missing for a source, and for the events that no rule matches. */
+  rule?: number
 }
 
 /** The formatted report about an audit log. */
@@ -40,6 +42,7 @@ export function formatLogCoverage(log: LogCoverage): LogWords {
       {
         ...amounts(row),
         what: formatDecidingRule(row),
+        ...(row.rule >= 0 && { rule: row.rule }),
         level: row.isStageOmitted ? 'stage omitted' : formatRecordedLevel(row),
       },
       ...row.sources

@@ -6,7 +6,7 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore, listFirstTexts, PHRASES_LIMIT } from '../../base/wording.ts'
-import { fewParts, formatInstallations, formatRuleOfPolicy } from './words.ts'
+import { ASK_FOR_JSON, fewParts, formatInstallations, formatRuleOfPolicy } from './words.ts'
 
 export interface Elsewhere {
   sections: ElsewhereSection[]
@@ -37,7 +37,7 @@ export interface ElsewherePart {
 }
 
 /** Lists up to `mostRows` rows, with a section for each group of installations that agree. Its uncertain rows are cut first. */
-export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.rows): Elsewhere {
+export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.rows, advice = ASK_FOR_JSON): Elsewhere {
   const { allowedElsewhere = [], workloadsElsewhere = [] } = reach
   const entries = [
     ...allowedElsewhere.filter(({ dependsOn }) => !dependsOn),
@@ -62,9 +62,7 @@ export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.ro
     })),
     notes:
       cutEntries.length > 0
-        ? [
-            `This list leaves out ${formatMore(cutEntries.length, 'row')} for ${cutNames}: whichrule reach --format json has all of them.`,
-          ]
+        ? [`This list leaves out ${formatMore(cutEntries.length, 'row')} for ${cutNames}: ${advice}.`]
         : [],
   }
 }

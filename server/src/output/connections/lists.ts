@@ -1,4 +1,4 @@
-import type { Reach, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
+import type { Reach, ReachAddresses, ReachEnd, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
 import { nameWorkloads, type PeerName } from './names.ts'
 import { formatAllowedPorts, type ReasonPart, verdictReasonParts } from './words.ts'
@@ -12,9 +12,11 @@ export interface EndpointGroup {
   /** "ingress rule 1 of db/from-shop" */
   reason: string
   parts: ReasonPart[]
+  /** The ends and addresses that `names` stand for. */
+  peers: (ReachEnd | ReachAddresses)[]
 }
 
-type VerdictWords = Omit<EndpointGroup, 'names'>
+type VerdictWords = Omit<EndpointGroup, 'names' | 'peers'>
 
 /** One workload, or several that all policies treat alike, with their connections in both directions. */
 export interface WorkloadConnections {
@@ -71,11 +73,11 @@ function buildRows(
   describeVerdict: (verdict: number) => VerdictWords,
 ): EndpointGroup[] {
   const [firstMember = 0] = workloadIndexes
-  const rowsByKey = new Map<string, { words: VerdictWords; names: PeerName[]; ends: number[] }>()
+  const rowsByKey = new Map<string, { words: VerdictWords; addresses: ReachAddresses[]; ends: number[] }>()
   const rowForVerdict = memoize((verdictIndex: number) => {
     const words = describeVerdict(verdictIndex)
     const key = `${words.ports}\n${words.reason}`
-    const row = rowsByKey.get(key) ?? { words, ends: [], names: [] }
+    const row = rowsByKey.get(key) ?? { words, ends: [], addresses: [] }
     rowsByKey.set(key, row)
     return row
   })
@@ -84,14 +86,15 @@ function buildRows(
     if (verdict !== undefined && (peerIndex !== firstMember || canHaveSeveralPods(reach, firstMember)))
       rowForVerdict(verdict).ends.push(peerIndex)
   }
-  for (const { title, verdict } of reachWorkloadAt(reach, firstMember)?.outside[direction] ?? [])
-    rowForVerdict(verdict).names.push({ text: title })
-  return Array.from(rowsByKey.values(), ({ ends, names, words: { allowed, ports, reason, parts } }) => ({
+  for (const addresses of reachWorkloadAt(reach, firstMember)?.outside[direction] ?? [])
+    rowForVerdict(addresses.verdict).addresses.push(addresses)
+  return Array.from(rowsByKey.values(), ({ ends, addresses, words: { allowed, ports, reason, parts } }) => ({
     allowed,
     ports,
     reason,
     parts,
-    names: [...nameEnds(reach, ends, workloadIndexes), ...names],
+    names: [...nameEnds(reach, ends, workloadIndexes), ...addresses.map(({ title }) => ({ text: title }))],
+    peers: [...ends.flatMap(i => reach.ends[i] ?? []), ...addresses],
   })).sort((a, b) => ORDER.indexOf(a.allowed) - ORDER.indexOf(b.allowed))
 }
 

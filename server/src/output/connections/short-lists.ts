@@ -1,6 +1,7 @@
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
+import { ASK_FOR_JSON } from './words.ts'
 
 /** Lists that are short enough to read, and notes about what is left out. */
 export interface ShortLists {
@@ -11,7 +12,7 @@ export interface ShortLists {
 /**
  * Truncates each workload's lists of sources and destinations for display, with a note that counts the omitted rows.
  */
-export function shortenLists(reach: Reach): ShortLists {
+export function shortenLists(reach: Reach, advice = ASK_FOR_JSON): ShortLists {
   const { groups, listsFor } = createConnectionLists(reach)
   let omittedRowCount = 0
   const lists = groups.map(group => {
@@ -19,7 +20,7 @@ export function shortenLists(reach: Reach): ShortLists {
     omittedRowCount += missingIn(reaches) + missingIn(isReachedBy)
     return { members, reaches: shortened(reaches), isReachedBy: shortened(isReachedBy) }
   })
-  const note = `${omittedRowCount} more rows are not shown: whichrule reach --format json has all of them.`
+  const note = `${omittedRowCount} more rows are not shown: ${advice}.`
   return { lists, notes: omittedRowCount > 0 ? [note] : [] }
 }
 

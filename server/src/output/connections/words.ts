@@ -180,3 +180,7 @@ export function fewParts<Part>(parts: readonly Part[]): (Part | { text: string }
 
 /** Removes line breaks, which would end a Mermaid comment or a row of a Markdown table. */
 export const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ')
+
+/** What to do if a list is cut, in a terminal and in the editor. */
+export const ASK_FOR_JSON = 'whichrule reach --format json has all of them'
+export const ASK_FOR_FOCUS = 'focus on a workload, or use Select Target...'

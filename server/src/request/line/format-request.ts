@@ -9,7 +9,7 @@ import { formatMount } from './mount.ts'
 /** For a sentence: "get pods/log web-0 in shop by alice (dev)", "get /healthz by system:anonymous". */
 export function formatRequest(request: ApiRequest): string {
   const attributes = normalizeRequest(request)
-  const who = formatUser(attributes)
+  const who = formatRequestUser(attributes)
   return `${formatVerbAndTarget(attributes)} ${who === undefined ? 'without a user' : `by ${who}`}${formatActing(request)}`
 }
 
@@ -25,7 +25,7 @@ export function formatRequestTitle(request: Request): string {
   const target = formatVerbAndTarget(
     isScopeCutOff(request) ? { ...attributes, namespace: 'an unknown scope' } : attributes,
   )
-  return `${target} ${separator} ${accountName ?? formatUser(attributes) ?? 'no user'}${formatActing(request)}`
+  return `${target} ${separator} ${accountName ?? formatRequestUser(attributes) ?? 'no user'}${formatActing(request)}`
 }
 
 /** "deployments.apps/scale": plural, group unless it is the core group, subresource. */
@@ -54,10 +54,10 @@ function formatPlace({ apiGroup, resource, namespace, name, verb }: RequestAttri
 
 /** " acting as alice (dev)" */
 const formatActing = ({ actingAs }: ApiRequest): string =>
-  actingAs ? ` acting as ${formatUser({ user: actingAs.name, groups: actingAs.groups ?? [] })}` : ''
+  actingAs ? ` acting as ${formatRequestUser({ user: actingAs.name, groups: actingAs.groups ?? [] })}` : ''
 
 /** Formats a user as "alice (dev)", omitting implied groups. Returns undefined if there is no user. */
-function formatUser({ user, groups }: Pick<RequestAttributes, 'user' | 'groups'>): string | undefined {
+export function formatRequestUser({ user, groups }: Pick<RequestAttributes, 'user' | 'groups'>): string | undefined {
   if (user === undefined) return undefined
   const implied = impliedGroups(user)
   const explicitGroups = groups.filter(group => !implied.includes(group))

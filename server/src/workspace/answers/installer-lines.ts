@@ -23,27 +23,35 @@ export function listInstallerLines(
 ): InstalledBy[] {
   const lines = [...groupBy([...deciding, ...others], installedChartOf)].flatMap(
     ([installed, objects]): InstalledBy | [] => {
-      // An installer that cannot be evaluated has no line for the chart.
-      if (!installed?.installer?.origin.end) return []
-      const { origin } = installed.installer
-      const [key, ...otherKeys] = listDecidingKeys(
-        installed,
-        objects.filter(object => deciding.includes(object)),
-      )
-      const place = formatLine(lineOfOrigin(origin), snapshot)
-      if (key === undefined || otherKeys.length > 0) return { place }
-      const keyOrigin = findOriginOfKey(key, installed.release.values) ?? findFlag(key, origin)
-      return { place, value: { key, place: formatLine(lineOfOrigin(keyOrigin), snapshot) } }
+      const templates = objects.filter(object => deciding.includes(object)).map(({ rendered }) => rendered?.template)
+      return (installed && findInstallerLine(installed, new Set(templates), snapshot)) ?? []
     },
   )
   return distinctBy(lines, ({ place }) => place)
 }
 
-/** Lists the keys that the installer sets, and that the access fields of these objects' templates read. */
-function listDecidingKeys({ chart, release }: InstalledChart, objects: readonly KubernetesObject[]): string[] {
-  if (objects.length === 0) return []
+type Templates = ReadonlySet<string | undefined>
+
+/** Finds the line that installs a chart, and that of the value if the installer sets exactly one that these templates read. */
+export function findInstallerLine(
+  installed: InstalledChart,
+  templates: Templates,
+  snapshot: Snapshot,
+): InstalledBy | undefined {
+  // An installer that cannot be evaluated has no line for the chart.
+  if (!installed.installer?.origin.end) return undefined
+  const { origin } = installed.installer
+  const [key, ...otherKeys] = listDecidingKeys(installed, templates)
+  const place = formatLine(lineOfOrigin(origin), snapshot)
+  if (key === undefined || otherKeys.length > 0) return { place }
+  const keyOrigin = findOriginOfKey(key, installed.release.values) ?? findFlag(key, origin)
+  return { place, value: { key, place: formatLine(lineOfOrigin(keyOrigin), snapshot) } }
+}
+
+/** Lists the keys that the installer sets, and that the access fields of these templates read. */
+function listDecidingKeys({ chart, release }: InstalledChart, templates: Templates): string[] {
+  if (templates.size === 0) return []
   const graph = buildCallGraph(chart.loaded)
-  const templates = new Set(objects.map(({ rendered }) => rendered?.template))
   const isInTemplates = (reader: PlacedStatement) =>
     [...graph.pathTo(reader).templates].some(file => templates.has(file.text()))
   return [...groupInputsByKey(inputsOfValues(release.values))]

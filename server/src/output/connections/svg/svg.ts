@@ -1,4 +1,4 @@
-import type { Reach } from '../../../api/reach.ts'
+import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { escapeXml } from '../../../base/escape-xml.ts'
 import { listElsewhereSentences } from '../elsewhere.ts'
 import type { NodeContent } from '../picture/actors.ts'
@@ -10,6 +10,12 @@ import { layOutBands, type RowText } from './layout.ts'
 import { LINE, type Size, shortenLabel, wrapText } from './measure.ts'
 import { xmlElement } from './xml.ts'
 
+export interface DrawnConnection {
+  from: NodeContent
+  to: NodeContent
+  verdict: ReachVerdict
+}
+
 interface SvgOptions {
   /** The nonce of a page whose content security policy allows no other styles. */
   nonce?: string
@@ -17,6 +23,8 @@ interface SvgOptions {
   pageNotes?: readonly string[]
   /** The link of a connection, by the number of its rule. */
   ruleLink?(rule: number): string | undefined
+  /** The link of a connection to its answer. It takes precedence over `ruleLink`. */
+  answerLink?(connection: DrawnConnection): string | undefined
   /** The link of a workload, by the number of its end. */
   endLink?(end: number): string | undefined
 }
@@ -66,7 +74,7 @@ const root = (width: number, height: number, { ruleLink, endLink, pageNotes }: S
   'aria-labelledby': `${TITLE} ${DESCRIPTION}`,
 })
 
-type Row = BandPeer & RowText & { sentence: string }
+type Row = BandPeer & RowText & DrawnConnection & { sentence: string }
 
 /** A band with its lines of text. */
 interface WordedBand extends Band {
@@ -84,7 +92,15 @@ function addBandLabels(reach: Reach, band: Band): WordedBand {
     const ports = formatAllowedPorts(verdict)
     const sentence = `${from.title} to ${to.title}: ${ports}, ${formatVerdictReason(reach, verdict)}`
     const denials = verdict.deniedElsewhere ? wrap(`(${formatDenialsElsewhere(verdict)})`) : []
-    return { peer, verdict, sentence, name: wrap(peer.title), ports: [...shortenLabel(ports).split(', '), ...denials] }
+    return {
+      peer,
+      verdict,
+      from,
+      to,
+      sentence,
+      name: wrap(peer.title),
+      ports: [...shortenLabel(ports).split(', '), ...denials],
+    }
   }
   const nameLines = wrap(band.workload.title)
   return {
@@ -114,8 +130,8 @@ function drawStacked(reach: Reach, bands: readonly WordedBand[], options: SvgOpt
   }
 }
 
-/** Draws each workload with its peers and arrows as SVG elements. An arrow links to the first rule that allows it. */
-function drawBands(reach: Reach, bands: readonly WordedBand[], { ruleLink, endLink }: SvgOptions): Drawing {
+/** Draws each workload with its peers and arrows as SVG elements. An arrow links to its answer, or else to its first rule. */
+function drawBands(reach: Reach, bands: readonly WordedBand[], { answerLink, ruleLink, endLink }: SvgOptions): Drawing {
   const layout = layOutBands<Row, WordedBand>(bands)
   const linkOf = ({ ends: [endIndex] }: NodeContent) => (endIndex === undefined ? undefined : endLink?.(endIndex))
   const parts = layout.bands.flatMap(({ band: { workload, marks, name: nameLines, lines }, box, rows }) => [
@@ -127,7 +143,7 @@ function drawBands(reach: Reach, bands: readonly WordedBand[], { ruleLink, endLi
     }),
     ...rows.flatMap(row => {
       const [ruleIndex] = numbersOfAllowingRules(reach, row.verdict)
-      const href = ruleIndex === undefined ? undefined : ruleLink?.(ruleIndex)
+      const href = answerLink?.(row) ?? (ruleIndex === undefined ? undefined : ruleLink?.(ruleIndex))
       return [
         drawPeer(row.peer.type, { box: row.box, words: row.name, description: row.peer.title, href: linkOf(row.peer) }),
         drawArrow({ box: row.arrow, words: row.ports, description: row.sentence, href }),
