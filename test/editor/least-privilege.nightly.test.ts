@@ -2,16 +2,22 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { inWindow } from './in-window.ts'
-import { eventually, repeatGesture, type VsCode } from './vscode/index.ts'
+import { eventually } from './vscode/index.ts'
 
 test('a user sees who can become cluster-admin', async () => {
   await inWindow({ folder: `${root}/examples/admin-paths`, file: 'access.yaml' }, async code => {
     await eventually(async () => assert.ok((await code.lenses()).includes('Explain match')))
     await code.run('Whichrule: Explain Match')
+    await code.form.change('Resource', 'secrets')
     await code.form.change('Verb', 'become')
     await code.form.change('Who', 'support')
     await code.answerPage.getByText('can become cluster-admin through jobs and ops/backup').waitFor()
+    await code.answerPage.getByRole('link', { name: 'create on jobs: can run a pod as ops/backup' }).first().waitFor()
+    assert.equal(await code.answerPage.locator('.match, .sign-match, .for-match').count(), 0)
     await code.screenshot('admin-path')
+    await code.form.change('Verb', 'get')
+    await code.answerPage.getByRole('button', { name: 'Resource: secrets' }).waitFor()
+    await code.form.change('Verb', 'become')
     await code.form.change('Who', 'everyone')
     await code.answerPage.getByRole('heading', { name: 'May reach a node with a privileged pod' }).waitFor()
     await code.screenshot('admin-paths')
@@ -30,7 +36,7 @@ test('a user cuts a role down to an audit log', async () => {
     await code.run('Whichrule: Show User Permissions...')
     await code.input.pick('shop/web')
     await page.getByRole('button', { name: 'Find Unused in Audit Logs...' }).click()
-    await selectLog(code, `${folder}/audit.log`)
+    await code.selectFile(`${folder}/audit.log`)
     await page.getByRole('heading', { name: /with the audit policy in audit-policy\.yaml/ }).waitFor()
     await page.getByRole('link', { name: /^delete on secrets.*Audit log: unused/s }).waitFor()
     await code.screenshot('unused-permissions')
@@ -42,15 +48,3 @@ test('a user cuts a role down to an audit log', async () => {
     await code.screenshot('unused-permissions-applied')
   })
 })
-
-async function selectLog(code: VsCode, log: string): Promise<void> {
-  const path = code.page.locator('.quick-input-box input')
-  // The dialog replaces what was typed when it has read its first folder.
-  await code.page.locator('.quick-input-list').getByText('audit.log', { exact: true }).waitFor()
-  await path.fill(log)
-  await repeatGesture('press Enter', async () => {
-    // The dialog ignores Enter while it looks up the path.
-    if (await path.isVisible()) await path.press('Enter', { timeout: 1_000 })
-    await code.editorPage.getByText('Audit log: 5 events').waitFor({ timeout: 5_000 })
-  })
-}

@@ -40,5 +40,10 @@ test('What is logged follows the text', async () => {
   const after = await ask()
   assert.equal(readOf(after)?.logged, 'Metadata')
   client.change(3, [{ text: POLICY.replace('None', 'Nothing') }])
-  assert.equal(await ask(), null)
+  assert.deepEqual(await ask(), {
+    unusable: {
+      text: 'kube-apiserver rejects the file: "Nothing" is not a level. Use None, Metadata, Request or RequestResponse.',
+      place: { uri: URI, range: { start: { line: 3, character: 11 }, end: { line: 3, character: 18 } } },
+    },
+  })
 })

@@ -108,8 +108,10 @@ subjects: [{kind: ServiceAccount, namespace: shop, name: backup}]
   client.change(2, [{ text: ROLES.replace('[get]', '[create]') + admin }])
   const { adminPath } = await permissionsOf(client, 'alice')
   assert.equal(adminPath?.isCertain, true)
+  assert.equal(adminPath.subject, 'alice')
+  assert.match(adminPath.links[0]?.text ?? '', /^RoleBinding /)
   assert.deepEqual(
-    adminPath.steps.map(({ text, place }) => [text, place?.range.start.line]),
+    adminPath.links.slice(1).map(({ text, place }) => [text, place?.range.start.line]),
     [
       ['create on pods: can run a pod as shop/backup', 5],
       ['every verb on every resource: shop/backup is cluster-admin (ClusterRoleBinding backup)', 16],

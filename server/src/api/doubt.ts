@@ -36,6 +36,8 @@ interface ReasonWords {
   sentence(about: string | undefined): string
   /** A report prints it once. The advice for downloads is a command, which each host words itself. */
   advice?: string
+  /** Replaces `advice` if that names a command. */
+  editorAdvice?: string
 }
 
 const describeState = (state: string): ReasonWords => ({
@@ -60,7 +62,8 @@ const REASONS: Readonly<Record<DoubtReason, ReasonWords>> = {
   rejected: {
     label: about => `${about} rejects it`,
     sentence: about => `${about} rejects it`,
-    advice: 'Check the file to see the error.',
+    advice: '"whichrule check" shows the error.',
+    editorAdvice: 'Check Workspace shows the error.',
   },
   'cannot-render': { label: () => 'cannot be rendered', sentence: (about = 'It') => `${about} cannot be rendered` },
   'required-values': {
@@ -117,4 +120,5 @@ export function formatDoubtSentences(doubts: readonly Doubt[]): string[] {
   })
 }
 
-export const adviseOnDoubt = (why: DoubtReason): string | undefined => REASONS[why].advice
+export const adviseOnDoubt = (why: DoubtReason, isForEditor: boolean): string | undefined =>
+  (isForEditor && REASONS[why].editorAdvice) || REASONS[why].advice

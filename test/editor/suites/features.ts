@@ -159,11 +159,9 @@ describe('quick fixes', () => {
   it('fix everything at once', async () => {
     const document = await open('mistakes.yaml')
     await reported(document)
-    const kind = CodeActionKind.SourceFixAll.append('whichrule')
-    const [all] = await actions(document, 'apiVersion', kind)
-    assert.ok(all)
     const before = document.getText()
-    const text = await applied(all, document)
+    await commands.executeCommand('whichrule.fixAll')
+    const text = document.getText()
     assert.match(text, /verbs: \["get"\]/)
     assert.match(text, /level: Metadata\n +resources:\n +- group: apps\n +resources: \["deployments"\]/)
     assert.match(text, /# Health pages are not logged\./)

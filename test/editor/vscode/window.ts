@@ -5,6 +5,7 @@ import type { Version } from '../../../scripts/vscode/versions.ts'
 import { remoteUri, workbenchUrl } from '../../../scripts/vscode/workbench-url.ts'
 import { openPage, type PageSize } from './browser.ts'
 import { codeIntelligence } from './gestures/code-intelligence.ts'
+import { dialogs } from './gestures/dialogs.ts'
 import { requestForm } from './gestures/form.ts'
 import { menus } from './gestures/menus.ts'
 import { pages } from './gestures/pages.ts'
@@ -84,6 +85,7 @@ const vsCode = (page: Page, folder: string, version: Version) => ({
   ...pages(page),
   ...requestForm(page),
   ...menus(page),
+  ...dialogs(page),
   ...languageStatus(page),
   /** Takes a picture: test/editor/screenshots/VERSION-NAME.png */
   screenshot: async (name: string): Promise<void> => {

@@ -27,10 +27,11 @@ interface Answer {
 const LINE = /^> +(status|verdict|stdout|stderr|not|writes|adds|omits) (.+)$/
 
 /** An answer that names an error has no tick, but its verdict stays. "? Allowed by these files" is a leaning. */
-const HEADLINE = /^(?:✓ Allowed|✗ Denied|\? Allowed(?= {2}| by default)|\? )/gm
+const HEADLINE = /^(?:[✓!] Allowed|✗ Denied|\? Allowed(?= {2}| by default)|\? )/gm
 
 const VERDICTS: Record<string, string> = {
   '✓ Allowed': 'allowed',
+  '! Allowed': 'allowed',
   '? Allowed': 'allowed',
   '✗ Denied': 'denied',
   '? ': 'depends',

@@ -34,7 +34,7 @@ test('the notification only has a cause that all failures share', () => {
 })
 
 test('a page has the button in place of the advice, but only where the editor can download', () => {
-  const [button, advice] = [/<button [^>]*whichrule\.download/, /whichrule download/]
+  const [button, advice] = [/<button [^>]*whichrule\.download/, /run Download Remote Charts/]
   assert.match(answerNotesHtml([], { needsDownload: true }, true), button)
   assert.doesNotMatch(answerNotesHtml([], { needsDownload: true }, true), advice)
   assert.doesNotMatch(answerNotesHtml([], { needsDownload: true }, false), button)

@@ -66,7 +66,6 @@ test('every command in VS Code exists, and all except those of rows in views, of
       'whichrule.chooseValues',
       'whichrule.chooseInstallation',
       'whichrule.fixMarker',
-      'whichrule.fixOnSave',
       'whichrule.applyFix',
     ]),
   )

@@ -98,9 +98,9 @@ test('a resource has one row in each namespace, and dangerous ones come first an
     ['dev', '', core('users', 'impersonate')],
   )
   assert.deepEqual(rowsOf(html), [
-    'Resource | get | list | other',
+    'Resource | get | list | impersonate',
     'everywhere',
-    'users |  |  | [! impersonate](36)',
+    'users |  |  | [!](36)',
     'in shop',
     'secrets | [!](3) |  |',
     'configmaps | [✓](3) | [✓](14) |',
@@ -108,12 +108,13 @@ test('a resource has one row in each namespace, and dangerous ones come first an
   ])
   assert.match(html, /title="([^"]*Dangerous: can read the passwords[^"]*)" aria-label="\1"/)
   assert.match(html, /<span>Can read the passwords/)
+  assert.match(html, /class="legend notes"><span>✓ allowed<\/span> <span><b class="alarm">!<\/b> dangerous, allowed</)
 })
 
 test('every verb fills all columns, each with its own danger', () => {
   assert.equal(
     rowsOf(pageOfDev(['dev', 'shop', core('pods', '"*"')]))[2]?.replaceAll(/[[\]]|\(3\)| \|/g, ''),
-    'pods ✓ ✓ ✓ ! ! ! ✓ ✓ ! all',
+    'pods ✓ ✓ ✓ ! ! ! ✓ ✓ !',
   )
 })
 

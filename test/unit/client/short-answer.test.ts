@@ -45,9 +45,9 @@ test('a leaning has its verdict, the reason with the link, and then what was not
 })
 
 test('the remedy follows what was not read, unless the download button replaces it', () => {
-  assert.doesNotMatch(render(LEANING), /whichrule download/)
-  assert.match(render(LEANING, false), /Not read: [^<]*\. To read [^<]*whichrule download/)
-  assert.equal(render(LEANING, false).match(/whichrule download/g)?.length, 1)
+  assert.doesNotMatch(render(LEANING), /run Download Remote Charts/)
+  assert.match(render(LEANING, false), /Not read: [^<]*\. To read [^<]*run Download Remote Charts/)
+  assert.equal(render(LEANING, false).match(/run Download Remote Charts/g)?.length, 1)
   const unread = { text: 'Not read: db', remedy: { id: 'build-dependencies', text: 'Build them' } } as const
   assert.match(render({ ...LEANING, sentences: [LEANING.sentences[0], unread] }), /Not read: db\. Build them\./)
 })

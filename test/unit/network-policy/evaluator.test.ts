@@ -29,6 +29,7 @@ describe('There is one evaluator of connections', () => {
   it('one function decides whether a peer matches', () => {
     assert.deepEqual(filesWith(/(?<!function )\bmatchSelector\(/), ['evaluate/doubts.ts'])
     assert.deepEqual(filesWith(/(?<!function )\bmatch(?:PodLabels|Namespace)\(/), [
+      'evaluate/istio/policies.ts',
       'evaluate/peer.ts',
       'evaluate/selection.ts',
     ])

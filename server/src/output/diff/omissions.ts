@@ -14,10 +14,10 @@ import type { DraftLine } from './lines.ts'
 export const BROKEN_TITLE = 'Broken by the change'
 
 /** Blocks with the same reason follow each other, so that a report can print it once. The first one has the advice. */
-export function draftOmissionBlocks(items: readonly NotCompared[]): DraftBlock[] {
+export function draftOmissionBlocks(items: readonly NotCompared[], isForEditor: boolean): DraftBlock[] {
   const sorted = items.toSorted((a, b) => Number(b.isError === true) - Number(a.isError === true))
   return [...groupBy(sorted, ({ isError, why }) => `${isError} ${why}`).values()].flatMap(ofReason => {
-    const advice = adviseOnDoubt(ofReason[0].why)
+    const advice = adviseOnDoubt(ofReason[0].why, isForEditor)
     return [...groupBy(groupByFile(ofReason), ofFile => toBlock(ofFile).doubt).values()].flatMap((alike, i) =>
       alike.map(ofFile => toBlock(ofFile, i === 0 ? advice : undefined)),
     )

@@ -37,7 +37,10 @@ describe('What no NetworkPolicy decides', () => {
     assert.equal(found.verdicts[found.matrix[1]?.at(-1) ?? -1]?.allowed, 'all')
     assert.ok(found.verdicts.every(({ allowed, ports }) => allowed !== 'depends' || ports.length === 0))
     const marks = buildReachPicture(found).nodes.map(({ title, marks }) => [title, marks[0]])
-    assert.deepEqual(marks, [['shop/db, shop/web', 'depends on NetworkPolicy shop/web']])
+    assert.deepEqual(marks, [
+      ['shop/db', 'no policy selects it'],
+      ['shop/web', 'depends on NetworkPolicy shop/web'],
+    ])
   })
 
   it('depends on template values', () => {

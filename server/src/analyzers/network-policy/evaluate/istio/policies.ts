@@ -15,8 +15,8 @@ import {
   type Truth,
 } from '../../../contract/truth.ts'
 import { type MeshPolicy, readMeshPolicy } from '../../model/istio/read.ts'
+import { matchPodLabels } from '../doubts.ts'
 import { listServicesOfPod, type PodEndpoint } from '../endpoint.ts'
-import { matchSelector } from '../selector.ts'
 import { GATEWAY_LABEL } from './enrollment.ts'
 
 export interface AppliedPolicy {
@@ -54,7 +54,8 @@ function createPolicyFinder(cluster: ManifestIndex): (pod: PodEndpoint) => PodPo
     const openKeys = [...(pod.openKeys ?? []), ...INJECTED_LABELS.filter(key => !pod.labels.has(key))]
     const labeled = { ...pod, openKeys }
     const applied = inScope.flatMap(({ policy, selects: isInScope }) => {
-      const selects = policy.targets.length === 0 && allHold([isInScope, matchSelector(policy.selector, labeled, true)])
+      const selects =
+        policy.targets.length === 0 && allHold([isInScope, matchPodLabels(policy.selector, labeled, true)])
       return selects === false ? [] : { policy, selects }
     })
     const waypoint = findWaypointLabel(WAYPOINT_LABEL, pod, cluster)
