@@ -218,7 +218,11 @@ test('an edit that removes unused permissions goes away if the audit policy chan
 test('that edit is not applied if the log has since recorded a use', () =>
   inWindow({ folder: createRepository(), file: 'access.yaml' }, async code => {
     await offerPruning(code)
-    const event = JSON.parse(FILES['audit.log']?.split('\n').find(line => line.includes('"secrets"')) ?? '')
+    const event = JSON.parse(
+      readExample('audit.log')
+        ?.split('\n')
+        .find(line => line.includes('"secrets"')) ?? '',
+    )
     const deletion = { ...event, auditID: 'later', verb: 'delete' }
     appendFileSync(join(code.folder, 'audit.log'), `${JSON.stringify(deletion)}\n`)
     await code.editorPage.getByRole('button', { name: 'Apply' }).click()
