@@ -187,11 +187,35 @@ test.each(PAGES)('the page of $name follows the files after its tab is closed', 
   }),
 )
 
+const isCutOff = (main: Element): boolean => {
+  const { scrollWidth, clientWidth } = main.ownerDocument.documentElement
+  return scrollWidth > clientWidth
+}
+
+test.each(PAGES)('the page of $name fits a column of 300 pixels, and is drawn in a dark theme', page =>
+  inWindow({ folder: createRepository(), file: 'access.yaml' }, async code => {
+    await waitForServer(code)
+    await closeSourceTab(code, 'access.yaml')
+    changeOnDisk(code, ['.vscode/settings.json', '}', ',"workbench.colorTheme":"Default Dark Modern"}'])
+    changeOnDisk(code, page.change)
+    await openInFile(code, page)
+    await readChanged(code, page, '')
+    await closeSourceTab(code, page.file)
+    await code.screenshot(`dark-${page.name}`)
+    await code.run('View: Toggle Primary Side Bar Visibility')
+    await code.page.setViewportSize({ width: 356, height: 800 })
+    const main = (page.isAnswer ? code.answerPage : code.editorPage).locator('main')
+    await eventually(async () => assert.ok((await main.evaluate(each => each.ownerDocument.body.offsetWidth)) <= 310))
+    await code.screenshot(`narrow-${page.name}`)
+    assert.equal(await main.evaluate(isCutOff), false)
+  }),
+)
+
 test('a page says that its file is gone', () =>
   inWindow({ folder: createRepository(), file: 'network.yaml' }, async code => {
     await waitForServer(code)
     await code.run('Whichrule: Show Allowed Connections')
-    await code.editorPage.getByText('TCP 5432').first().waitFor()
+    await code.editorPage.getByRole('link', { name: 'TCP 5432' }).first().waitFor()
     await closeSourceTab(code, 'network.yaml')
     rmSync(join(code.folder, 'network.yaml'))
     await code.editorPage.getByText('network.yaml no longer exists.').waitFor()
@@ -211,7 +235,7 @@ test('an edit that removes unused permissions goes away if the audit policy chan
     await offerPruning(code)
     changeOnDisk(code, DROP_APPS)
     await code.editorPage.getByText('Remove 1 unused permission').waitFor({ state: 'detached' })
-    await code.editorPage.getByRole('heading', { name: 'Not known' }).waitFor()
+    await code.editorPage.getByText(/an event that the audit policy in audit-policy.yaml drops/).waitFor()
     assert.equal(await code.editorPage.getByRole('button', { name: 'Apply' }).count(), 0)
   }))
 

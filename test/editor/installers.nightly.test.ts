@@ -72,7 +72,7 @@ test("a cloud's admin is a danger, with a link to the grant", () =>
   inWindow({ folder: join(root, 'examples/eks/after') }, async code => {
     await code.run('Whichrule: Explain Error or Command...')
     await code.input.answer('who can become cluster-admin')
-    const link = code.answerPage.getByRole('link', { name: /AmazonEKSClusterAdminPolicy/ }).first()
+    const link = code.answerPage.getByRole('link', { name: 'AccessEntry ci' }).first()
     await link.waitFor()
     await code.screenshot('cloud-admins')
     await link.click()

@@ -68,7 +68,7 @@ test('pages fit an editor of half the width', async () => {
   const page = await browser.newPage()
   for (const [name, html] of Object.entries(pages)) {
     await page.setContent(html + THEME)
-    for (const width of [780, 460, ...(name === 'reach' ? [] : [340, 220])]) {
+    for (const width of [780, 460, 340, 300, 220]) {
       await page.setViewportSize({ width, height: 800 })
       await page.screenshot({ path: `${screenshots}/page-${name}-${width}.png` })
       assert.equal(await page.evaluate(CUT_OFF), false, `${name} in ${width} pixels`)

@@ -27,7 +27,7 @@ export function renderPermissionMatrix(permissions: readonly MarkedPermission[])
   const heads = columns
     .map(column => `<th scope="col"><span>${escapeXml(column === '*' ? 'all' : column)}</span></th>`)
     .join('')
-  return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${tableBodies.join('')}</table>\n${legendHtml(entries)}`
+  return `${legendHtml(entries)}\n<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${tableBodies.join('')}</table>`
 }
 
 const titleOf = ({ shortRequestTarget, permission: { onlyIn } }: Entry): string =>

@@ -46,7 +46,7 @@ export function renderUsage(
     ...(unknown.length > 0 ? ['<h3>Not known</h3>', ...unknownHtml] : []),
     notesHtml(sentences.map(escapeXml)),
     `<p class="buttons">${pruneButton}${policyButton}${selectLogsHtml('Select Other Logs...')}</p>`,
-    offer ? editsHtml(offer, USAGE_COMMANDS) : '',
+    offer && unused.length > 0 ? editsHtml(offer, USAGE_COMMANDS) : '',
     '</section>',
   ].join('\n')
 }

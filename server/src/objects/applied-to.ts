@@ -25,12 +25,6 @@ export function applyToNamespace(object: KubernetesObject, namespace: string): K
   return root === object.root ? object : createKubernetesObject({ ...object, root })
 }
 
-/** The object with a namespace, if it needs one and names none. */
-export function inDefaultNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
-  const root = isNamespaced(object) ? withNamespace(object.root, namespace) : object.root
-  return root === object.root ? object : createKubernetesObject({ ...object, root })
-}
-
 /** Applies a kustomization's `namespace`: overwrites metadata.namespace, or metadata.name for a Namespace. */
 export function inTargetNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const field = object.kind === 'Namespace' ? 'name' : 'namespace'

@@ -2,7 +2,7 @@ import type { CheckOptions } from '../../api/problem.ts'
 import { titleOfTarget } from '../../api/target-names.ts'
 import { isKustomization } from '../../base/file-names.ts'
 import { type Served, serveBuilt, serveText } from '../../features/as-served.ts'
-import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { applyToNamespace } from '../../objects/applied-to.ts'
 import { wholeFile } from '../../workspace/files/source-file.ts'
 import { createSnapshot } from '../../workspace/snapshot/snapshot.ts'
 import type { Command, ExitStatus } from '../arguments/command.ts'
@@ -136,7 +136,7 @@ function serveTargets(
       )
       const { namespace } = openGroup.options
       const objects = enabledResources.map(({ object }) =>
-        namespace === undefined ? object : inDefaultNamespace(object, namespace),
+        namespace === undefined ? object : applyToNamespace(object, namespace),
       )
       return serveBuilt(objects, openGroup.options)
     }),

@@ -21,7 +21,7 @@ import { type Gap, type GapCause, type GapInput, IN_TARGET, placeNear } from '..
 import { groupOfApiVersion } from '../../cluster/pod-places.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/load/remote-chart.ts'
 import type { Chart } from '../../helm/render/chart.ts'
-import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { applyToNamespace } from '../../objects/applied-to.ts'
 import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
 import { createKubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader, structAt } from '../../objects/struct-reader.ts'
@@ -143,7 +143,7 @@ const createPlacer = (namespace: string) => memoizeByObject((resource: Resource)
 /** Masks the unresolved variables of an object, and gives it the destination's namespace if it has none. */
 function toDestination(resource: Resource, namespace: string): Resource {
   const masked = substituteVariables(resource, undefined)
-  return namespace === '' ? masked : withRoot(masked, inDefaultNamespace(masked.object, namespace).root)
+  return namespace === '' ? masked : withRoot(masked, applyToNamespace(masked.object, namespace).root)
 }
 
 /** Reads the labels of "managedNamespaceMetadata", which only apply if Argo CD may create the namespace. */

@@ -8,7 +8,7 @@ import { once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { createRenderBudget } from '../../helm/model/failure.ts'
-import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { applyToNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -279,7 +279,7 @@ function joinParts(path: string, clusterParts: readonly Part[], namespace: strin
   })
   const enabledParts = clusterParts.filter(({ optional }) => optional === undefined)
   const withDefaultNamespace = (resource: Resource) =>
-    withRoot(resource, inDefaultNamespace(resource.object, namespace ?? '').root)
+    withRoot(resource, applyToNamespace(resource.object, namespace ?? '').root)
   return {
     source: 'entry point',
     path,

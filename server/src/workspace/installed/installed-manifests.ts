@@ -6,7 +6,7 @@ import { EKS_API_VERSION } from '../../base/cloud-grants.ts'
 import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
 import { CONNECTION_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { InstalledManifest } from '../../installers/plan.ts'
-import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { applyToNamespace } from '../../objects/applied-to.ts'
 import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
@@ -106,7 +106,7 @@ export function buildManifest(manifest: InstalledManifest, project: Project): Ap
   const resources = readManifestObjects(manifest, project)?.map(resource =>
     resource.object.apiVersion === EKS_API_VERSION
       ? resource
-      : withRoot(resource, inDefaultNamespace(resource.object, 'default').root),
+      : withRoot(resource, applyToNamespace(resource.object, 'default').root),
   )
   const files = isFile ? [content.file.path] : []
   if (resources && !unknown) return { resources, gaps: [], files }

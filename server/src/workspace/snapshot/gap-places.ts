@@ -9,7 +9,7 @@ import type { KubernetesObject, WrittenSpan } from '../../objects/object.ts'
 import { findWrittenPlace } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { spanOfPlace } from '../../yaml/locate.ts'
-import type { Path } from '../../yaml/path.ts'
+import type { Path, Place } from '../../yaml/path.ts'
 import { atEntry } from '../../yaml/path.ts'
 import { resolvePath } from '../files/paths.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -40,8 +40,11 @@ export function locateGap(gap: Gap, snapshot: Snapshot): FileLine | undefined {
 }
 
 /** Finds where a field of a built object is written. `path` starts at the object's root. */
-export function locateObject(built: KubernetesObject, path: Path, snapshot: Snapshot): FileLine | undefined {
-  const { object, at } = findWrittenPlace(built, atEntry([...built.path, ...path]))
+export const locateObject = (built: KubernetesObject, path: Path, snapshot: Snapshot): FileLine | undefined =>
+  locatePlace(built, atEntry([...built.path, ...path]), snapshot)
+
+export function locatePlace(built: KubernetesObject, place: Place, snapshot: Snapshot): FileLine | undefined {
+  const { object, at } = findWrittenPlace(built, place)
   return locateWrittenSpan({ object, span: at.span ?? spanOfPlace(object.document.root, at) }, snapshot)
 }
 
