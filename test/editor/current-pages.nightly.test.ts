@@ -133,12 +133,15 @@ const PAGES: PageCase[] = [
     },
     change: CHANGE_PORT,
     breakage: BREAK_PORT,
-    problem: /network\.yaml:\d/,
+    problem: /has an error.*network\.yaml:\d/s,
   },
 ]
 
 const readPage = (code: VsCode, { isAnswer }: PageCase): Promise<string> =>
-  (isAnswer ? code.answerPage : code.editorPage).locator('main:has(h1, h2)').innerText({ timeout: 2_000 })
+  (isAnswer ? code.answerPage : code.editorPage)
+    .locator('main:has(h1, h2)')
+    .textContent({ timeout: 2_000 })
+    .then(String)
 
 async function openInFile(code: VsCode, page: Pick<PageCase, 'file' | 'open'>): Promise<void> {
   await code.open(page.file)
@@ -187,7 +190,7 @@ test.each(PAGES)('the page of $name follows the files after its tab is closed', 
   }),
 )
 
-const isCutOff = (main: Element): boolean => {
+const isCutOff = (main: { ownerDocument: { documentElement: { scrollWidth: number; clientWidth: number } } }) => {
   const { scrollWidth, clientWidth } = main.ownerDocument.documentElement
   return scrollWidth > clientWidth
 }

@@ -55,7 +55,7 @@ test.each(INSTALLERS)('an answer links to the line of $file that disables a poli
     await code.page.locator('.tab.active', { hasText: file }).waitFor()
     await code.whenCursorAt(`Ln ${line}, Col 1`)
     await code.run('Whichrule: Select Target...')
-    await eventually(async () => assert.match(JSON.stringify(await code.input.read()), /shop/))
+    await eventually(async () => assert.ok(JSON.stringify(await code.input.read()).includes(file)))
   }),
 )
 

@@ -189,7 +189,8 @@ h1 .depends, th.depends, .sign-near, .sign-depends, .side-effect { color: var(--
 .neutral :is(.match, .sign-match) { color: inherit; }
 .sign-denies, .sign-danger { color: var(--vscode-errorForeground); }
 .chain { list-style: none; margin: 0.5em 0; padding: 0; }
-.chain li + li::before { content: "↓" / ""; display: block; padding-left: 0.6em; color: var(--vscode-descriptionForeground); }
+.chain li + li { padding-left: 1.2em; text-indent: -1.2em; }
+.chain li + li::before { content: "→" / ""; display: inline-block; width: 1.2em; text-indent: 0; color: var(--vscode-descriptionForeground); }
 .legend { display: flex; flex-wrap: wrap; gap: 0.2em 1.2em; }
 .alarm b { color: inherit; }
 .buttons { display: flex; flex-wrap: wrap; gap: 0.4em; }

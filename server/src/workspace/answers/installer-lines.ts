@@ -44,7 +44,7 @@ export function findInstallerLine(
   const [key, ...otherKeys] = listDecidingKeys(installed, templates)
   const place = formatLine(lineOfOrigin(origin), snapshot)
   if (key === undefined || otherKeys.length > 0) return { place }
-  const keyOrigin = findOriginOfKey(key, installed.release.values) ?? findFlag(key, origin)
+  const keyOrigin = findOriginOfKey(key, installed.release.values) ?? findSetting(key, origin)
   return { place, value: { key, place: formatLine(lineOfOrigin(keyOrigin), snapshot) } }
 }
 
@@ -62,9 +62,11 @@ function listDecidingKeys({ chart, release }: InstalledChart, templates: Templat
     .map(([key]) => key)
 }
 
-/** A command can continue over several lines. */
-function findFlag(key: string, command: Origin): Origin {
-  const [text = ''] = /^(?:\\\r?\n|.)*/.exec(command.file.text().slice(command.start)) ?? []
-  const start = command.start + Math.max(text.indexOf(`${key}=`), 0)
-  return { ...command, start }
+/** A block of Terraform, or a command with its continuation lines. */
+const STATEMENT = /^(?:.*\{\r?\n[\s\S]*?\n\}|(?:\\\r?\n|.)*)/
+
+function findSetting(key: string, installer: Origin): Origin {
+  const [text = ''] = STATEMENT.exec(installer.file.text().slice(installer.start)) ?? []
+  const index = [`${key}=`, `"${key}"`].map(spelling => text.indexOf(spelling)).find(each => each >= 0)
+  return { ...installer, start: installer.start + (index ?? 0) }
 }
