@@ -1,4 +1,4 @@
-const { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
+const { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
 const { basename, dirname, join } = require('node:path')
 const { cachedDataVersionTag } = require('node:v8')
 const { Script } = require('node:vm')
@@ -11,8 +11,9 @@ const AS_IT_IS = { level: 0, chunkSize: 4_000_000 }
  * Runs a bundle of dist/. Compiling it is half of the start, so the first run keeps the result. That is code, so it is kept in
  * the package, where only those can write who can also change the bundle. The Node of VS Code 1.100 has no such cache of its own.
  * @param {string} bundle
+ * @param {boolean} isTypical False for a run that compiles too little to be worth keeping.
  */
-module.exports = function start(bundle) {
+module.exports = function start(bundle, isTypical = true) {
   const filename = join(__dirname, '../dist', bundle)
   if (!existsSync(filename)) {
     console.error(
@@ -21,17 +22,21 @@ module.exports = function start(bundle) {
     process.exit(2)
   }
   // V8 rejects the result of another version or of other flags, but of the source it only compares the length.
-  const cache = join(
-    __dirname,
-    '../.cache',
-    `${basename(bundle)}-${statSync(filename).mtimeMs}-${cachedDataVersionTag()}`,
-  )
+  const build = `${basename(bundle)}-${statSync(filename).mtimeMs}-`
+  const cache = join(__dirname, '../.cache', build + cachedDataVersionTag())
   const cachedData = ifPossible(() => gunzipSync(readFileSync(cache), AS_IT_IS))
   // The wrapper is on a line of its own that is not counted, so that the positions in a stack match the source map.
   const source = `(function (require, __dirname) {\n${readFileSync(filename, 'utf8')}\n})`
   const script = new Script(source, { filename, cachedData, lineOffset: -1 })
   // At the end, the functions that have run are compiled too.
-  if (script.cachedDataRejected !== false) process.once('exit', () => ifPossible(() => keep(script, cache)))
+  if (script.cachedDataRejected !== false && isTypical)
+    process.once('exit', () =>
+      ifPossible(() => {
+        keep(script, cache)
+        for (const name of readdirSync(dirname(cache)))
+          if (name.startsWith(basename(bundle)) && !name.startsWith(build)) rmSync(join(dirname(cache), name))
+      }),
+    )
   script.runInThisContext()(require, dirname(filename))
 }
 

@@ -14,4 +14,6 @@ const isEditor = process.argv[2] === 'lsp' && process.argv.some(word => /^--(std
 // The flags are a part of the code cache's checksum, so they are set before the start.
 if (!isEditor) setFlagsFromString(OPTIMIZE_LATER)
 if (process.argv[2] === 'check') setFlagsFromString(COLLECT_EARLIER)
-createRequire(import.meta.url)('./start.cjs')(isEditor ? 'lsp/server.js' : 'cli.cjs')
+const words = process.argv.slice(2)
+const isAboutItself = /^(-[vV]|(--)?version|help|)$/.test(words[0] ?? '') || words.some(word => /^(-h|--help)$/.test(word))
+createRequire(import.meta.url)('./start.cjs')(isEditor ? 'lsp/server.js' : 'cli.cjs', !isAboutItself)

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import {
   cpSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -28,8 +29,8 @@ function install() {
   mkdirSync(join(root, 'dist'))
   const build = (letter: string) => writeFileSync(join(root, 'dist/cli.cjs'), `process.stdout.write('${letter}')`)
   build('a')
-  const prints = (letter: string) => {
-    const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/whichrule.mjs'], { cwd: root })
+  const prints = (letter: string, words = ['check']) => {
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/whichrule.mjs', ...words], { cwd: root })
     assert.deepEqual([status, `${stdout}${stderr}`], [0, letter])
   }
   return { root, cache, build, prints, kept: () => join(cache, ...readdirSync(cache)) }
@@ -50,11 +51,18 @@ test('A stack has the positions of the bundle, with and without the cache', () =
   prints('cjs:1:19\n')
 })
 
-test('Another program of the same length is compiled again', () => {
-  const { prints, build } = install()
+test('Another program of the same length is compiled again, and replaces the old cache', () => {
+  const { prints, build, cache } = install()
   prints('a')
   build('b')
   prints('b')
+  assert.equal(readdirSync(cache).length, 1)
+})
+
+test.each(['--version', '--help', 'check -h'])('%s keeps nothing, because it compiles no command', words => {
+  const { prints, cache } = install()
+  prints('a', words.split(' '))
+  assert.ok(!existsSync(cache))
 })
 
 test('A cache that was cut off is replaced', () => {

@@ -72,6 +72,8 @@ export interface InstalledRelease {
   namespace: string | undefined
   /** The kubectl context, if the files name one. */
   context?: string | undefined
+  /** The inputs of the plan that can change this release. Default: all. */
+  decidingInputs?: readonly ChartFile[] | undefined
   /** In ascending precedence. A single unknown value is `PLACEHOLDER`. */
   values: readonly ValuesLayer[]
   /** The sources that can set any value, and the patches that can change any object. */

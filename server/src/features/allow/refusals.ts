@@ -1,7 +1,7 @@
 /** Says why an edit must not be made, even if it allows the requests. */
 
 import { titleOfTarget } from '../../api/target-names.ts'
-import type { Task } from '../../base/task.ts'
+import { completedTask, onceTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { findBrokenBuild } from '../../workspace/dependents/broken-builds.ts'
@@ -20,13 +20,24 @@ interface RefusalContext {
 }
 
 /** Returns a sentence for the user, or undefined if nothing speaks against the edit. */
-export function* explainRefusedEdit(
+export type FindRefusal = () => Task<string | undefined>
+
+/** The search is lazy, because it runs every build that uses an edited file. */
+export function createRefusalFinder(
   { texts, candidateEdits }: ProposedEdit,
   scopes: Versions<EditScope>,
   context: RefusalContext,
+): FindRefusal {
+  if (sumMultiOwnerObjects(scopes.after) > sumMultiOwnerObjects(scopes.before))
+    return () => completedTask(SEVERAL_OWNERS_NOTE)
+  return onceTask(() => explainRefusedEdit({ texts, candidateEdits }, context))
+}
+
+function* explainRefusedEdit(
+  { texts, candidateEdits }: Pick<ProposedEdit, 'texts' | 'candidateEdits'>,
+  context: RefusalContext,
 ): Task<string | undefined> {
   const { snapshot } = context
-  if (sumMultiOwnerObjects(scopes.after) > sumMultiOwnerObjects(scopes.before)) return SEVERAL_OWNERS_NOTE
   const changed = candidateEdits.flatMap(({ edits }) => edits.flatMap(edit => ('object' in edit ? edit.object : [])))
   const roles = changed.filter(({ uri }) => texts.has(uri))
   const withoutMarkers = roles.find(role => lacksItsMarkers(role, snapshot))

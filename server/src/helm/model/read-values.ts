@@ -1,5 +1,6 @@
 /** Parses chart values from YAML files and from --set arguments. */
 
+import { memoizeLast } from '../../base/memoize.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { cutDocuments } from '../../yaml/parse/cut.ts'
 import { parseDocument } from '../../yaml/parse/parse-document.ts'
@@ -31,10 +32,13 @@ export function nodeToHelmValue(root: Node | undefined, sourceAt: (path: () => P
   return convertNode(root, () => [])
 }
 
+/** Helpers pass the same labels through `fromYaml` again and again. */
+const parseRecent = memoizeLast((text: string) => parseDocument(text), 256)
+
 /** The value of each document. */
 export function* readYamlValues(text: string, source: Source): Generator<Value, undefined> {
   for (const { start, end } of cutDocuments(text)) {
-    const { root, problems } = parseDocument(text.slice(start, end))
+    const { root, problems } = (end - start < 5_000 ? parseRecent : parseDocument)(text.slice(start, end))
     const [problem] = problems
     if (problem) {
       const origin = source.locate({ start: start + problem.start, end: start + problem.end })

@@ -65,6 +65,7 @@ function mergeVariants(first: EvaluatedRelease, row: Row, explored: Exploration<
   }
   const release = {
     ...first.release,
+    decidingInputs: [...new Set(releases.flatMap(({ decidingInputs = [] }) => decidingInputs))],
     values: [...first.release.values, ...(textKeys.length > 0 ? [toLayer(toPlaceholderValues(textKeys))] : [])],
     namespace: releases.every(variant => variant.namespace === namespace) ? namespace : undefined,
     context: releases.every(variant => variant.context === context) ? context : undefined,

@@ -9,6 +9,7 @@ import { formatKeys, listDifferences } from '../outcomes.ts'
 import type { Unknown } from '../plan.ts'
 import { locateText } from '../unevaluated-text.ts'
 import type { Scope } from './render.ts'
+import { addInput } from './render.ts'
 import { describePath } from './values-files.ts'
 import { readChartValuesFile } from './yaml-values.ts'
 
@@ -48,10 +49,11 @@ export function listSetKeys(text: string): string[] | undefined {
 }
 
 /** The folder in which a command runs is unknown, so a path can start at the helmfile, or at or above the caller. */
-function readFileKeys({ lookup, folder, inputs }: Scope, caller: string, path: string) {
+function readFileKeys(scope: Scope, caller: string, path: string) {
+  const { lookup, folder } = scope
   const starts = [folder, ...caller.split('/').map((_, count, steps) => steps.slice(0, count).join('/'))]
   const files = [...new Set(starts.flatMap(start => lookup.fileAt(lookup.join(start, path)) ?? []))]
-  for (const file of files) inputs.add(file)
+  for (const file of files) addInput(scope, file)
   const contents = files.map(file => attempt(() => readChartValuesFile(file)))
   const paths = contents.flatMap(values => (values instanceof RenderError ? [[]] : listDifferences(values, undefined)))
   return { keys: files.length > 0 ? formatKeys(paths) : undefined, text: files.map(file => file.text()).join('\n') }

@@ -22,6 +22,7 @@ import {
 import { mergeGuesses, mergeOutcomes } from './merge-outcomes.ts'
 import { listFlagValues, listPassedValues, type PassedFlags } from './passed-values.ts'
 import type { EvaluatedRelease } from './releases.ts'
+import { addInput } from './render.ts'
 import { type Loader, NO_VALUES } from './state.ts'
 import { toPlaceholderValues } from './unknown-values.ts'
 
@@ -55,6 +56,7 @@ const createLoader = (lookup: Lookup, environment: string): Loader => ({
   lookup,
   environment,
   inputs: new Set(),
+  decidingInputs: new Set(),
   decide: () => true,
   folder: '',
   hasUnknownValues: false,
@@ -68,10 +70,17 @@ const listEditableFiles = ({ release, sources }: EvaluatedRelease) =>
 function finishRelease(
   evaluated: EvaluatedRelease,
   usesByKey: ReadonlyMap<string, readonly string[]>,
+  sharedInputs: ReadonlySet<ChartFile>,
 ): InstalledRelease {
   const files = listEditableFiles(evaluated)
   const editable = files.findLast(({ key }) => usesByKey.get(key)?.length === 1) ?? files.at(-1)
-  return { ...evaluated.release, unknown: distinctUnknowns(evaluated.release.unknown), editableFile: editable?.path }
+  const { unknown, decidingInputs } = evaluated.release
+  return {
+    ...evaluated.release,
+    decidingInputs: decidingInputs && [...sharedInputs, ...decidingInputs],
+    unknown: distinctUnknowns(unknown),
+    editableFile: editable?.path,
+  }
 }
 
 /** A command is for each environment, unless it names one. */
@@ -86,7 +95,7 @@ function evaluateWithCalls(root: Root, loader: Loader, calls: readonly PassedFla
   const explored = exploreOutcomes(decide => evaluateHelmfiles({ ...loader, decide }, root, passed))
   // The result only has the layers of the first outcome.
   for (const { release } of explored.outcomes.slice(1).flatMap(({ releases }) => releases))
-    for (const layer of release.values) if ('file' in layer) loader.inputs.add(layer.file)
+    for (const layer of release.values) if ('file' in layer) addInput(loader, layer.file)
   const result = mergeOutcomes(explored)
   const unknown = [
     // The placeholders say what these can change. A diff needs their text.
@@ -105,7 +114,7 @@ function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]):
   const evaluations = listEnvironments(createLoader(lookup, DEFAULT_ENVIRONMENT), root).map(name => {
     const loader = createLoader(lookup, name)
     const calls = allCalls.filter(call => isForEnvironment(call, name))
-    for (const input of [...root, ...calls.map(call => call.file)]) loader.inputs.add(input)
+    for (const input of [...root, ...calls.map(call => call.file)]) addInput(loader, input)
     const result = attemptWithBudget(budget, () => evaluateWithCalls(root, loader, calls))
     const evaluation = result instanceof RenderError ? toLimitFailure(loader, file, result, reserve) : result
     return { ...evaluation, releases: mergeGuesses(evaluation.releases), loader, calls }
@@ -120,14 +129,14 @@ function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]):
     ...new Set(releases.flatMap(listEditableFiles).map(({ key }) => key)),
   ])
   const usesByKey = groupBy(uses, key => key)
-  return evaluations.map(({ loader: { environment, inputs }, releases, unread, calls }) => ({
+  return evaluations.map(({ loader: { environment, inputs, decidingInputs }, releases, unread, calls }) => ({
     name: environment === DEFAULT_ENVIRONMENT ? file.path : `${file.path}@${environment.replace(PLACEHOLDER, 'other')}`,
     alternatives: file.path,
     tool: 'helmfile',
     replacesDefaults: true,
     file,
     inputs: [...inputs].flatMap(input => (input === file ? [] : input.path)),
-    releases: releases.map(release => finishRelease(release, usesByKey)),
+    releases: releases.map(release => finishRelease(release, usesByKey, decidingInputs)),
     unread: unread.length > 0 ? distinctUnknowns(unread) : ofEmpty,
     calls: calls.map(call => ({
       title: 'a helmfile command',

@@ -20,7 +20,7 @@ import { describeBrokenFile } from '../unknowns.ts'
 import type { ValuesSource } from '../values-sources.ts'
 import { isAbort } from './functions.ts'
 import { listSetKeys } from './passed-values.ts'
-import { renderFile, type Scope } from './render.ts'
+import { addInput, renderFile, type Scope } from './render.ts'
 import {
   applyDefaults,
   dropDefaults,
@@ -79,7 +79,7 @@ function readTemplate(scope: Scope, file: ChartFile, data: Dict): ValuesSource[]
 function readFile(scope: Scope, file: ChartFile, data: Dict, isSecret: boolean): ValuesSource | ValuesSource[] {
   if (isTemplateFile(file)) return readTemplate(scope, file, data)
   const values = attempt(() => readChartValuesFile(file))
-  if (values instanceof RenderError || hasSecretReference(file.text())) scope.inputs.add(file)
+  if (values instanceof RenderError || hasSecretReference(file.text())) addInput(scope, file)
   if (values instanceof RenderError) return { unknown: describeBrokenFile(file, values) }
   const isEditable = !isSecret && !values.has(SOPS_FIELD) && /\.ya?ml$/.test(file.path)
   const layer = hasSecretReference(file.text()) ? toLayer(values) : { file }
@@ -102,7 +102,7 @@ function readSet(scope: Scope, item: Item, isString: boolean): ValuesSource {
   if (path !== '') {
     // It wins over each value for its key, even a later one.
     const file = scope.lookup.fileAt(scope.lookup.join(scope.folder, path))
-    if (file) scope.inputs.add(file)
+    if (file) addInput(scope, file)
     return {
       unknown: {
         title: describePath(path),

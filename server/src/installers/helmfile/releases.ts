@@ -14,6 +14,7 @@ import { listPassedValues, readHelmfileFlags } from './passed-values.ts'
 import { addReleaseData, inheritTemplates, renderReleaseFields } from './release-templates.ts'
 import { readHelmfileValues } from './release-values.ts'
 import type { Scope } from './render.ts'
+import { addInput } from './render.ts'
 import { createData, type State, skipsMissingFiles, withValues } from './state.ts'
 import { applyDefaults, isWhollyUnknown, listVariables } from './unknown-values.ts'
 import { asDict, dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
@@ -39,7 +40,8 @@ const PATCH_FIELDS = [
 /** As an input, it makes a diff list a change to a file that is not loaded, such as a post-renderer in Ruby. */
 const toUnloadedFile = (path: string): ChartFile => ({ path, text: () => '' })
 
-function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults: Dict): Unknown[] {
+function listPatches(scope: Scope, release: Dict, defaults: Dict): Unknown[] {
+  const { lookup, folder } = scope
   return PATCH_FIELDS.flatMap((field): Unknown | [] => {
     const owner = field === 'postRenderer' && !release.has(field) ? defaults : release
     const value = owner.get(field)?.value ?? null
@@ -50,7 +52,7 @@ function listPatches({ lookup, folder, inputs }: Scope, release: Dict, defaults:
     const files = [...paths, ...args]
       .map(path => lookup.join(folder, path))
       .flatMap(path => lookup.fileAt(path) ?? (isProgram ? toUnloadedFile(path) : []))
-    for (const file of files) inputs.add(file)
+    for (const file of files) addInput(scope, file)
     const text = [toJson(value), ...args, ...files.map(file => file.text())].join('\n')
     const kinds = field.endsWith('Patches')
       ? Array.from(text.matchAll(/\bkind"?: *["']?(\w+)/g), ([, kind = '']) => kind)
@@ -117,7 +119,13 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
   const chart = resolveChart(scope, fields, repositories)
   const patches = listPatches(scope, fields, defaults)
   if (chart.type === 'local' && !scope.lookup.isChart(chart.folder) && patches.length === 0) return []
-  const sources = readHelmfileValues(scope, fields, addReleaseData(data, fields, spec), skipsMissingFiles(fields, spec))
+  const valuesScope = { ...scope, decidingInputs: new Set<ChartFile>() }
+  const sources = readHelmfileValues(
+    valuesScope,
+    fields,
+    addReleaseData(data, fields, spec),
+    skipsMissingFiles(fields, spec),
+  )
   const args = ['args', 'syncArgs'].flatMap(key => itemsAt(defaults, key).map(textOf)).join(' ')
   const ofArgs = listPassedValues(scope, { file, flags: readHelmfileFlags(args, true), text: args }, false)
   const installed = isInstalled(fields, data)
@@ -127,6 +135,7 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
     name: readKnown(textAt(fields, 'name')),
     namespace: readKnown(textAt(spec, 'namespace') || textAt(fields, 'namespace')),
     context: readContext(fields, spec, scope),
+    decidingInputs: [...valuesScope.decidingInputs],
     values: sources.flatMap(({ layer }) => layer ?? []),
     unknown: [
       ...values.unknown,

@@ -24,6 +24,8 @@ export interface Scope {
   environment: string
   /** Collects the files that were read. */
   inputs: Set<ChartFile>
+  /** Those of them that all releases depend on, or else the one whose values are being read. */
+  decidingInputs: Set<ChartFile>
   decide: Decide
   /** Relative paths start here. */
   folder: string
@@ -36,8 +38,13 @@ interface Run extends Scope {
   depth: number
 }
 
-export function readInput({ inputs }: Scope, file: ChartFile): string {
+export function addInput({ inputs, decidingInputs }: Scope, file: ChartFile): void {
   inputs.add(file)
+  decidingInputs.add(file)
+}
+
+export function readInput(scope: Scope, file: ChartFile): string {
+  addInput(scope, file)
   return file.unreadReason === undefined ? file.text() : failRendering('the file is not read')
 }
 

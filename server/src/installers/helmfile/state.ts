@@ -10,7 +10,7 @@ import type { Unknown } from '../plan.ts'
 import { describeBrokenFile } from '../unknowns.ts'
 import { mergeWithinBudget } from '../values-sources.ts'
 import { type Part, splitParts } from './parts.ts'
-import { readInput, renderFile, renderTemplate, type Scope } from './render.ts'
+import { addInput, readInput, renderFile, renderTemplate, type Scope } from './render.ts'
 import { findValuesFiles, isTemplateFile } from './values-files.ts'
 import { dictAt, itemsAt, locateItem, readMap, readStateValuesFile, textAt, textOf } from './yaml-values.ts'
 
@@ -78,7 +78,7 @@ export const mergeAppending = (lower: Dict, upper: Dict): Dict => merge(lower, u
 
 function readValuesFile(scope: Scope, file: ChartFile, getData: () => Dict): Dict {
   if (/\.hcl$/.test(file.path)) failAsUnsupported('HCL')
-  scope.inputs.add(file)
+  addInput(scope, file)
   const rendered = isTemplateFile(file) ? renderFile(scope, file, getData()) : undefined
   const values = rendered ? readMap(rendered.text, rendered) : readStateValuesFile(file)
   if ([...values.keys()].some(hasPlaceholder)) failAsUnsupported('a computed key')

@@ -1,7 +1,7 @@
 /** Finds the changed lines of a chart that belong to a role, binding, network policy or CSIDriver, or name a workload's account. */
 
 import { isChartNotes } from '../../base/file-names.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { CallGraph, PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import { isControlStatement } from '../../helm/analysis/call-graph.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
@@ -44,11 +44,16 @@ export function listPolicyReaders(keys: readonly string[], graph: CallGraph): Po
 
 /** Like `listPolicyReaders`, but a helper that workloads use too also counts, such as that for the name of an account. */
 export const listAccessReaders = (keys: readonly string[], graph: CallGraph): PlacedStatement[] =>
-  keys.flatMap(key =>
+  keys.flatMap(createAccessReaderFinder(graph))
+
+/** Each release of a chart asks for the same keys. */
+const createAccessReaderFinder = memoizeByObject((graph: CallGraph) =>
+  memoize((key: string) =>
     findValueReaders([key], graph)
       .filter(reader => printsObjects(reader) || isInPolicyField(reader, graph) || canPrintIntoPolicy(reader, graph))
       .filter(reader => !onlyOpensMap(reader, key, graph)),
-  )
+  ),
+)
 
 /** Whether a template only prints objects from values, such as extraObjects. They can be of any kind. */
 const printsObjects = ({ file, definition }: PlacedStatement): boolean =>

@@ -39,7 +39,12 @@ function findReadersAmong(statements: readonly PlacedStatement[], keys: readonly
   const isChanged = (path: readonly string[]) =>
     suffixesByPrefix.has(path.join('.')) || listKeyPrefixes(path).some(prefix => changedKeys.has(prefix))
 
-  const directReaders = statements.filter(placed => listValuesPaths(placed).some(isChanged))
+  const byFirstKey = indexByFirstKey(statements)
+  const directReaders = [...new Set([...changedKeys].flatMap(key => byFirstKey.get(firstKeyOf(key)) ?? []))]
+    .sort((a, b) => a.index - b.index)
+    .filter(({ path }) => isChanged(path))
+    .filter(({ index }, i, reads) => index !== reads[i - 1]?.index)
+    .map(({ placed }) => placed)
   const relativeReaders = [...groupBy(directReaders, ({ file }) => file)].flatMap(([file, readers]) => {
     const paths = new Set(readers.flatMap(listValuesPaths).map(path => path.join('.')))
     const suffixes = [...paths].flatMap(path => suffixesByPrefix.get(path) ?? [])
@@ -56,6 +61,15 @@ function findReadersAmong(statements: readonly PlacedStatement[], keys: readonly
   })
   return [...directReaders, ...relativeReaders]
 }
+
+const firstKeyOf = (path: string): string => path.replace(/\..*/s, '')
+
+const indexByFirstKey = memoizeByObject((statements: readonly PlacedStatement[]) =>
+  groupBy(
+    statements.flatMap((placed, index) => listValuesPaths(placed).map(path => ({ placed, index, path }))),
+    ({ path }) => firstKeyOf(path[0] ?? ''),
+  ),
+)
 
 const listFieldChains = ({ statement }: PlacedStatement): string[][] =>
   listOperands(statement).map(({ fields }) => fields)

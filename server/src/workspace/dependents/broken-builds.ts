@@ -2,7 +2,9 @@
 
 import { titleOfTarget } from '../../api/target-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
+import { formatCount } from '../../base/wording.ts'
 import { type Gap, isBuildError } from '../../cluster/gap.ts'
 import { formatKindAndName, mapVersions, type Versions } from '../../objects/changes.ts'
 import { toReleaseOptions } from '../charts/chart-target.ts'
@@ -25,6 +27,8 @@ export interface BrokenBuild {
   uris: string[]
 }
 
+const TOO_LARGE = `the builds that may use it have more than ${formatCount(INPUT_LIMITS.dependentFiles)} further files, and only a run for the whole repository verifies so many`
+
 /**
  * Finds a build that an edit breaks, or in which it moves or detaches a patch. `texts` has the new text of each edited file.
  * `earlierTexts` are those of the edits that it builds on.
@@ -35,6 +39,7 @@ export function* findBrokenBuild(
   earlierTexts: ReadonlyMap<string, string> = new Map(),
 ): Task<BrokenBuild | undefined> {
   const allDependents = yield* findDependents([...texts.keys()])
+  if (allDependents.some(({ isTooLarge }) => isTooLarge)) return { reason: TOO_LARGE, uris: [...texts.keys()] }
   for (const dependents of allDependents) {
     const before = withEditedTexts(dependents, earlierTexts)
     const after = withEditedTexts({ ...dependents, snapshot: before }, texts)

@@ -4,6 +4,7 @@ import type { TargetDefinition } from '../../api/target.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { isGoFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { resolvePath } from '../files/paths.ts'
@@ -23,6 +24,8 @@ export interface Dependents {
   toAsked(uri: string): string
   /** Lists the URIs in `snapshot` of a file of the asked snapshot. Symbolic links can give it several. */
   listOwnUris(uri: string): string[]
+  /** True if the further builds are beyond the limit. `snapshot` is then empty. */
+  isTooLarge?: boolean
 }
 
 /** Returns the builds of the asked snapshot, and then those of each repository that has further ones. */
@@ -100,7 +103,10 @@ function openDependents(
     // A path that leaves the current folder and comes back does not match the name of its file.
     selected.files.every(({ uri }) => askedUris.get(uri)?.startsWith('../') === false)
   if (hasAllBuilds) return undefined
-  const files = selected.files.map(file => withUri(file, file.uri)).sort((a, b) => (a.uri < b.uri ? -1 : 1))
+  const isTooLarge = selected.files.filter(({ uri }) => !askedUris.has(uri)).length > INPUT_LIMITS.dependentFiles
+  const files = (isTooLarge ? [] : selected.files)
+    .map(file => withUri(file, file.uri))
+    .sort((a, b) => (a.uri < b.uri ? -1 : 1))
   const snapshot = createSnapshot(files, {
     ...settings,
     ...AT_ROOT,
@@ -108,7 +114,7 @@ function openDependents(
     targets: selected.definitions.length > 0 ? selected.definitions : undefined,
   })
   const toAsked = (name: string) => askedUris.get(name) ?? workTree.uriOf(name)
-  return { snapshot, toOwn, toAsked, listOwnUris: uri => listAliases(toOwn(uri)) }
+  return { snapshot, toOwn, toAsked, listOwnUris: uri => listAliases(toOwn(uri)), isTooLarge }
 }
 
 const AT_ROOT = {

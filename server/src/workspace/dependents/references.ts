@@ -15,6 +15,7 @@ import { hasKeysOfChart, isNamedAfter } from '../charts/values-files.ts'
 import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts, maySetTerraformVariables } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
+import { listDeployedRoots } from '../installed/repository.ts'
 import { listBuildReferences } from '../project/generator-inputs.ts'
 import { readKustomizationFile } from '../project/project.ts'
 
@@ -33,8 +34,8 @@ export interface Reference {
   path: string
   /** True if everything below a folder is used, and not only its kustomization. */
   isRecursive: boolean
-  /** True for a chart that only fits a pattern such as charts/$APP. Other charts that fit it are not needed to build one. */
-  isByPattern?: boolean
+  /** True for one of several candidates, such as a chart that fits charts/$APP. It is not needed to build the referrer. */
+  isCandidate?: boolean
 }
 
 export function indexRepository(files: readonly SourceFile[]): RepositoryIndex {
@@ -119,7 +120,11 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
       : Array.from(text.matchAll(FOLDER_VALUE), ([, word = '']) => word),
   )
   const roots = words.size > 0 ? listAncestorFolders(file.path) : []
-  return [...words].flatMap(word => {
+  // A chart's template is not parsed, so `listRootReferences` cannot tell which root it means.
+  const isCandidate = !isInChart(file.path, index)
+  const rootReferences = namesRoot(text) ? roots.map(path => toFolderReference(path, index, { isCandidate })) : []
+  const references = [...words].flatMap(word => {
+    if (joinPath('', word) === '') return []
     const namedFiles = isApplication && isYamlPath(word) ? (index.filesByName.get(fileNameOfPath(word)) ?? []) : []
     const [fixedPart = ''] = word.split(/[^/]*[*{$]/)
     const isPattern = fixedPart !== word
@@ -128,9 +133,35 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
       ...namedFiles.map(({ path }) => ({ path, isRecursive: false })),
       ...folders
         .filter(path => index.folders.has(path))
-        .map(path => ({ path, isRecursive: isPattern || !index.kustomizations.has(path) })),
+        .map(path => toFolderReference(path, index, isPattern ? { isRecursive: true } : {})),
     ]
   })
+  return [...rootReferences, ...references]
+}
+
+const toFolderReference = (path: string, index: RepositoryIndex, fields?: Partial<Reference>): Reference => ({
+  path,
+  isRecursive: !index.kustomizations.has(path),
+  ...fields,
+})
+
+const ROOT_PATH = /\bpath["']?: *["']?\.?\/?["']? *(?:[,}#]|$)/m
+
+/** Without a path, Flux also builds the root. */
+const namesRoot = (text: string): boolean =>
+  mayHaveEntryPoint(text) && (ROOT_PATH.test(text) || (text.includes('sourceRef') && !text.includes('path')))
+
+/**
+ * The path "." exists below every folder, and all files could be needed for it. So these applications are parsed, and
+ * get the root that a build would give them.
+ */
+export function listRootReferences(index: RepositoryIndex): (Reference & { referrer: string })[] {
+  const files = [...index.files.values()].filter(({ path }) => isYamlPath(path) && !isInChart(path, index))
+  if (!files.some(file => namesRoot(file.text()))) return []
+  return listDeployedRoots([...index.files.keys()], files).map(({ file, root }) => ({
+    ...toFolderReference(root, index),
+    referrer: file,
+  }))
 }
 
 /** A path in a script or a helmfile can be built from variables, so the name of a chart's folder or of a file is enough. */
@@ -145,11 +176,11 @@ function listInstallerPaths(file: SourceFile, { charts, filesByName, folders }: 
   const namedFolders = (folders.get(folderOfPath(file.path)) ?? []).filter(
     path => folders.has(path) && words.has(fileNameOfPath(path)),
   )
-  const parentNames = new Set(file.text().match(/[\w.-]+(?=\/"?[$*{])/g))
+  const parentNames = new Set(file.text().match(/(?<![\w.-])[\w.-]+(?=\/"?[$*{])/g))
   const fittingCharts = [...charts].filter(folder => parentNames.has(fileNameOfPath(folderOfPath(folder))))
   return [
     ...paths.map(path => ({ path, isRecursive: false })),
-    ...fittingCharts.map(path => ({ path, isRecursive: false, isByPattern: true })),
+    ...fittingCharts.map(path => ({ path, isRecursive: false, isCandidate: true })),
     ...(file.path.includes('helmfile') ? namedFolders : []).map(path => ({ path, isRecursive: true })),
   ]
 }

@@ -14,6 +14,7 @@ import {
   isYamlPath,
   listPossibleValuesFiles,
   listReferences,
+  listRootReferences,
   listStandIns,
   mayHaveApplication,
   type Reference,
@@ -32,6 +33,7 @@ export function* readReferenceGraph(files: readonly SourceFile[]): Task<Referenc
   const references = yield* flatMapTask(files, file =>
     listReferences(file, index).map(reference => ({ ...reference, referrer: file.path })),
   )
+  references.push(...listRootReferences(index))
   return {
     ...index,
     byReferrer: groupBy(references, ({ referrer }) => referrer),
@@ -91,7 +93,7 @@ function listInputs(starts: readonly string[], graph: ReferenceGraph): SourceFil
   for (const path of paths) {
     const file = files.get(path)
     const isFollowed = file && (startPaths.has(path) || !isYamlPath(path) || !mayHaveApplication(file.text()))
-    const references = isFollowed ? (byReferrer.get(path)?.filter(({ isByPattern }) => !isByPattern) ?? []) : []
+    const references = isFollowed ? (byReferrer.get(path)?.filter(({ isCandidate }) => !isCandidate) ?? []) : []
     const inputs = [
       ...(charts.has(path) ? listBelow(path) : (folders.get(path)?.filter(isKustomization) ?? [])),
       ...(file ? listStandIns(file, graph) : []),

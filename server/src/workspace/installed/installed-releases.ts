@@ -56,8 +56,9 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
   const { origin } = release
   const editableFile = findEditableFile(release, context)
   const fileName = project.pathFromConfiguration(origin.file.path)
-  const paths = [plan.file.path, ...plan.inputs, ...listValuesPaths(release)]
-  const files = paths.flatMap(path => project.fileAt(path) ?? [])
+  const findFiles = (inputs: readonly string[]) =>
+    [plan.file.path, ...inputs, ...listValuesPaths(release)].flatMap(path => project.fileAt(path) ?? [])
+  const files = findFiles(plan.inputs)
   return {
     title: `release ${key}`,
     findUnknown() {
@@ -76,7 +77,7 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
     files,
     inputs: [
       chart,
-      ...files,
+      ...(release.decidingInputs ? findFiles(release.decidingInputs.map(({ path }) => path)) : files),
       release.name,
       release.namespace,
       editableFile,
@@ -137,7 +138,7 @@ export function toOpenChart(resolved: ResolvedRelease, chart: Chart, context: Pl
   const { release, key } = resolved
   const { findUnknown, inputs, ...fields } = describe(resolved, chart, context)
   const { assumptions = [] } = plan
-  return reuse(`open ${key}`, [...inputs, ...assumptions, ...project.assumeEmpty], () => {
+  return reuse(`open ${key}`, [...inputs, ...fields.files, ...assumptions, ...project.assumeEmpty], () => {
     const definition = {
       name: `${plan.name}:${key}`,
       helm: chart.folder,

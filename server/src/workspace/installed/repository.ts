@@ -13,9 +13,10 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readSpec, type StructReader, structAt } from '../../objects/struct-reader.ts'
 import { installedChartOf } from '../charts/install.ts'
 import { deployerKindOf, isFluxSource } from '../files/deployers.ts'
+import { getDownloads } from '../files/downloads.ts'
 import { isInsideFolder, joinPath, listAncestorFolders, listFolders, resolvePath } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
-import type { Project } from '../project/project.ts'
+import { isEntryFile, type Project } from '../project/project.ts'
 import { fieldInputs } from '../targets/gap-inputs.ts'
 import { readObjectName } from '../targets/resource.ts'
 
@@ -143,6 +144,18 @@ export function findRepository(
     .concat(renderedApplications)
   return reuse('repository', [project.downloads, ...paths, ...objects], () =>
     readRepository(paths, objects, project.downloads),
+  )
+}
+
+/** Lists the applications in `files` that deploy the root of a source, each with the local folder of that root. */
+export function listDeployedRoots(paths: readonly string[], files: readonly SourceFile[]) {
+  const objects = files.filter(file => isEntryFile(file) || hasSource(file)).flatMap(file => file.objects())
+  const { rootOf } = readRepository(paths, objects, getDownloads())
+  return objects.flatMap(object =>
+    object.memo(listSourcePaths).flatMap(({ source, path }) => {
+      const root = joinPath('', path) === '' ? rootOf(object, source, path) : undefined
+      return root === undefined ? [] : { file: resolvePath(object.uri), root }
+    }),
   )
 }
 
