@@ -268,3 +268,24 @@ test('an edit that allows a request is computed again if a file changes on disk'
     await code.answerPage.getByRole('heading', { name: /Allowed/ }).waitFor()
     await code.answerButton('Apply').waitFor({ state: 'detached' })
   }))
+
+test('a place is a link to the file below the nearest configuration', () => {
+  const broken = FILES['network.yaml'].replace('5432}]', '5432')
+  const team = { 'team/.whichrule.yaml': '{}\n', 'team/network.yaml': broken, 'team/pods.yaml': FILES['pods.yaml'] }
+  return inWindow({ folder: folderWith({ ...FILES, ...team }), file: 'access.yaml' }, async code => {
+    await waitForServer(code)
+    await code.open('team/pods.yaml')
+    await code.page.locator('.tab.active', { hasText: 'pods.yaml' }).waitFor()
+    await code.run('Whichrule: Show Allowed Connections')
+    const link = code.editorPage.getByRole('link', { name: 'network.yaml:8' })
+    assert.match(decodeURIComponent((await link.getAttribute('href')) ?? ''), /team\/network\.yaml/)
+  })
+})
+
+test('a double click on Apply applies the edit once, without a warning', () =>
+  inWindow({ folder: createRepository(), file: 'access.yaml' }, async code => {
+    await offerPruning(code)
+    await code.editorPage.getByRole('button', { name: 'Apply' }).dblclick()
+    await code.editorPage.getByText(/None of \d+ permissions is known to be unused/).waitFor()
+    assert.doesNotMatch((await code.notifications()).join(), /not applied/)
+  }))

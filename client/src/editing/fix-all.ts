@@ -79,8 +79,8 @@ async function fixBeforeSave(server: EditServer, document: TextDocument): Promis
     if (files instanceof Error) return void (isOutdatedRequest(files) || notify('warning', files.message))
     if (!files?.length || document.version !== version || document.isClosed) return
     // The save is over if the extension host was too slow to start in time.
-    const needsSave = isLate || !document.isDirty
-    if ((await applyUnlessChanged(files)) === undefined && needsSave) void document.save()
+    const wasSaved = !document.isDirty
+    if ((await applyUnlessChanged(files)) === undefined && (isLate || wasSaved)) void document.save()
   }
   await Promise.race([fix(), new Promise(resolve => setTimeout(resolve, SAVE_TIMEOUT_MS))])
   isLate = true

@@ -36,6 +36,7 @@ export function createEditOffer(context: ExtensionContext, server: Server, previ
   const changeEmitter = new EventEmitter<void>()
   let offer: { result: AllowResult; find: FindEdits } | undefined
   let renewal: CancellationTokenSource | undefined
+  let isTaking = false
 
   function replace(next: typeof offer): void {
     renewal?.cancel()
@@ -57,9 +58,13 @@ export function createEditOffer(context: ExtensionContext, server: Server, previ
   }
 
   async function take(index: number, token: CancellationToken): Promise<Edit | undefined> {
-    if (!offer) return undefined
+    // The second click of a double click.
+    if (!offer || isTaking) return undefined
     const { find, result: shown } = offer
-    const result = await find(token)
+    isTaking = true
+    const result = await find(token).finally(() => {
+      isTaking = false
+    })
     if (token.isCancellationRequested) return undefined
     const edit = offer?.find === find ? result?.edits.find(each => isSame(each, shown.edits[index])) : undefined
     if (offer?.find === find) replace(edit || !result ? undefined : { result, find })

@@ -4,11 +4,11 @@ import { showProgress } from '../base/notifications.ts'
 import { serializeRuns } from '../base/serially.ts'
 import { EDIT_COMMANDS, editsHtml } from '../edits/page.ts'
 import { runListedCommand } from '../page/buttons.ts'
-import { createFileFinder } from '../page/find-file.ts'
 import { REVEAL, renderPageHtml } from '../page/html.ts'
 import { linkNamedPlaces } from '../page/named-places.ts'
 import { newNonce } from '../page/panel.ts'
 import type { ServerActivity } from '../server/activity.ts'
+import type { Server } from '../server/server.ts'
 import type { EditOffers } from './allow-offers.ts'
 import { ANSWER_COMMANDS, answerHtml, WELCOME_HTML, waitingHtml } from './page.ts'
 import { ANSWER_SCRIPT, FOCUS_EDITOR, FOCUS_FIRST_FIELD, type TestButton } from './page-script.ts'
@@ -46,7 +46,7 @@ export function createExplainView(
   context: ExtensionContext,
   session: ExplainSession,
   offers: EditOffers,
-  canDownload: () => boolean,
+  server: Pick<Server, 'ask' | 'canDownload'>,
   activity: ServerActivity,
 ): ExplainView {
   let view: WebviewView | undefined
@@ -60,11 +60,11 @@ export function createExplainView(
     if (waitCount > 0) return waitingHtml(activityText)
     if (!session.current) return WELCOME_HTML
     const edits = offers.offer.current && editsHtml(offers.offer.current)
-    return answerHtml(session.current, canDownload(), edits, offers.applied?.advice)
+    return answerHtml(session.current, server.canDownload(), edits, offers.applied?.advice)
   }
 
   const update = serializeRuns(async () => {
-    const html = await linkNamedPlaces(render(), createFileFinder(session.current?.uri))
+    const html = await linkNamedPlaces(render(), server, session.current?.uri)
     if (html !== shownHtml) view?.webview.postMessage(html)
     shownHtml = html
   })

@@ -28,8 +28,11 @@ addEventListener('message', ({ data }) => {
 })
 const state = { isOpenById: {}, ...editor?.getState?.() }
 const nameControl = control => control.dataset.action ?? control.getAttribute('href') ?? (control.id || control.textContent)
-const nameFold = fold => fold.dataset.id ?? fold.firstElementChild.textContent
-for (const fold of document.querySelectorAll('details')) fold.open = state.isOpenById[nameFold(fold)] ?? fold.open
+const folds = [...document.querySelectorAll('details')]
+const counts = {}
+const foldNames = folds.map(fold => fold.dataset.id ?? fold.firstElementChild.textContent).map(name => name + ' ' + (counts[name] = (counts[name] ?? 0) + 1))
+const nameFold = fold => foldNames[folds.indexOf(fold)]
+for (const fold of folds) fold.open = state.isOpenById[nameFold(fold)] ?? fold.open
 document.addEventListener('click', ({ target }) => {
   const fold = target.closest('a, summary')?.matches('summary') && target.closest('details')
   if (fold) state.isOpenById[nameFold(fold)] = !fold.open

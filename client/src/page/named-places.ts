@@ -1,20 +1,32 @@
 /** Links each place such as "deploy.sh:5" in the text of a page, as a terminal does. A name that is no file stays text. */
 
+import type { NamedFile } from '../../../server/src/lsp/protocol.ts'
+import type { Server } from '../server/server.ts'
 import { sentencePartHtml } from './html.ts'
 
-/** Returns the URI of the file with this name, if there is one. */
-export type FindFile = (name: string) => Promise<string | undefined>
-
-/** Matches markup and the elements that take no links, and otherwise a name with a line. */
+/** Matches markup and the elements that take no links, and otherwise up to five words with a line. */
 const PLACE =
-  /<(a|button|pre|script|style|svg|title)\b.*?<\/\1>|<[^>]*>|(?<![\p{L}\d_./@+-])([\p{L}\d_.][\p{L}\d_./@+-]*):(\d+)\b/gsu
+  /<(a|button|pre|script|style|svg|title)\b.*?<\/\1>|<[^>]*>|(?<![\p{L}\d_./@+-])((?:[\p{L}\d_./@+-]+ ){0,4}[\p{L}\d_./@+-]+):(\d+)\b/gsu
 
-export async function linkNamedPlaces(html: string, findFile: FindFile): Promise<string> {
-  const names = new Set(Array.from(html.matchAll(PLACE), ([, , name]) => name ?? []).flat())
-  const uris = new Map(await Promise.all(Array.from(names, async name => [name, await findFile(name)] as const)))
-  return html.replace(PLACE, (text, _, name: string | undefined, number: string) => {
-    const uri = name === undefined ? undefined : uris.get(name)
+/** A file's name can have spaces, so each word can be its start. The longest name comes first. */
+const listNames = (words: string): string[] => words.split(' ').map((_, i, parts) => parts.slice(i).join(' '))
+
+/** `askedUri` is the file of the page's question. The server names files from the folder of its configuration. */
+export async function linkNamedPlaces(
+  html: string,
+  server: Pick<Server, 'ask'>,
+  askedUri: string | undefined,
+): Promise<string> {
+  const names = [...new Set([...html.matchAll(PLACE)].flatMap(([, , words]) => (words ? listNames(words) : [])))]
+  if (names.length === 0) return html
+  const files = await server.ask<NamedFile[]>('whichrule/namedFiles', { uri: askedUri, names })
+  const uris = new Map(files?.map(({ name, uri }) => [name, uri]))
+  return html.replace(PLACE, (match, _, words: string | undefined, number: string) => {
+    const name = listNames(words ?? '').find(each => uris.has(each)) ?? ''
+    const uri = uris.get(name)
+    if (uri === undefined) return match
     const start = { line: Math.max(Number(number) - 1, 0), character: 0 }
-    return uri === undefined ? text : sentencePartHtml({ text, place: { uri, range: { start, end: start } } })
+    const text = `${name}:${number}`
+    return match.slice(0, -text.length) + sentencePartHtml({ text, place: { uri, range: { start, end: start } } })
   })
 }

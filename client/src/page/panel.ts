@@ -11,7 +11,6 @@ import {
 import { serializeRuns } from '../base/serially.ts'
 import type { Server } from '../server/server.ts'
 import { CURRENT, OUTDATED, runListedCommand } from './buttons.ts'
-import { createFileFinder } from './find-file.ts'
 import { REVEAL, renderProblemPage, SHOW_OUTPUT } from './html.ts'
 import { linkNamedPlaces } from './named-places.ts'
 import type { PageAnswer } from './questions.ts'
@@ -60,7 +59,7 @@ export function createPagePanel<Q extends { uri?: string | undefined }, R>(sourc
     const answer = await source.ask(asked, token, nonce)
     const html =
       'problem' in answer ? renderProblemPage(title, answer.problem, nonce) : source.html(answer.result, asked, nonce)
-    const page = await linkNamedPlaces(html, createFileFinder(asked.uri))
+    const page = await linkNamedPlaces(html, server, asked.uri)
     if (token.isCancellationRequested || !panel) return
     clearTimeout(outdatedTimer)
     outdatedTimer = undefined

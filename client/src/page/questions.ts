@@ -14,7 +14,7 @@ export interface PageProblem {
 
 export type PageAnswer<R> = { result: R } | PageProblem
 
-/** Calls the listener for each event that can change an answer. `isEdit` is set if the user has changed a text. */
+/** Calls the listener for each event that can change an answer. `isEdit` is set if the text of an open file has changed. */
 export const onDidChangeInputs = (server: Server, listener: (isEdit: boolean) => void): Disposable =>
   Disposable.from(
     server.onDidChangeAnswers(() => listener(false)),

@@ -79,7 +79,7 @@ export function registerPermissionCommands(
   }
   const onPage = (command: string, run: (question: PermissionsQuestion) => Promise<unknown>) =>
     commands.registerCommand(command, () => current && run(current))
-  const actions = { ...createLogActions(server, show), ...createPruneActions(server, offer, preview) }
+  const actions = { ...createLogActions(server, show), ...createPruneActions(server, offer, preview, () => current) }
   context.subscriptions.push(
     offer.onDidChange(panel.refresh),
     commands.registerCommand('whichrule.showPermissions', async (uriArgument?: unknown) => {
@@ -124,7 +124,12 @@ function createLogActions(server: Server, show: (question: PermissionsQuestion) 
 }
 
 /** The buttons that find and apply the edit that removes the unused permissions. */
-function createPruneActions(server: Server, offer: EditOffer, preview: EditPreview): PageActions {
+function createPruneActions(
+  server: Server,
+  offer: EditOffer,
+  preview: EditPreview,
+  getShown: () => PermissionsQuestion | undefined,
+): PageActions {
   return {
     async [USAGE_COMMANDS.prune](question) {
       const find: FindEdits = async token => {
@@ -132,7 +137,7 @@ function createPruneActions(server: Server, offer: EditOffer, preview: EditPrevi
         return 'result' in answer ? answer.result : undefined
       }
       const result = await showProgress(ProgressLocation.Window, l10n.t('Looking for an edit'), find)
-      if (result) offer.set(result, find)
+      if (result && question === getShown()) offer.set(result, find)
     },
     [USAGE_COMMANDS.openDiff]: async () => offer.current?.edits[0] && (await preview.open(offer.current.edits[0])),
     async [USAGE_COMMANDS.apply]({ logs }) {

@@ -1,13 +1,11 @@
 /**
- * Filters the rows. Each edit of a file loads the page again, so the script also restores the filter and the unfolded
- * rows. It is source text, because the types of the DOM are not available in the extension.
+ * Filters the rows. Each edit of a file loads the page again, so the script keeps the filter in the `state` of
+ * PANEL_SCRIPT. It is source text, because the types of the DOM are not available in the extension.
  */
 export const OVERVIEW_SCRIPT = `
 const filter = document.getElementById('filter')
 const rows = [...document.querySelectorAll('.row')]
-const summaries = [...document.querySelectorAll('section summary')]
 
-const keyOf = summary => (summary.closest('.row-group')?.firstChild.textContent ?? '') + summary.textContent
 const hasWords = (text, words) => words.every(word => text.toLowerCase().includes(word))
 
 // A merged row shows and explains the pairs that match. If only its ports match, that is all of them.
@@ -38,21 +36,12 @@ function applyFilter() {
   document.getElementById('denied').hidden = words.length > 0
 }
 
-function saveState() {
-  const unfolded = summaries.filter(summary => summary.parentElement.open).map(keyOf)
-  editor?.setState({ title: document.title, filter: filter.value, unfolded })
-}
-
-function restoreState() {
-  const state = editor?.getState()
-  if (state?.title !== document.title) return
-  filter.value = state.filter
-  for (const summary of summaries) summary.parentElement.open = state.unfolded.includes(keyOf(summary))
+if (state.filter?.title === document.title) {
+  filter.value = state.filter.text
   applyFilter()
 }
-
-restoreState()
-filter.addEventListener('input', applyFilter)
-filter.addEventListener('input', saveState)
-document.addEventListener('toggle', saveState, true)
+filter.addEventListener('input', () => {
+  applyFilter()
+  editor?.setState(Object.assign(state, { filter: { title: document.title, text: filter.value } }))
+})
 `

@@ -44,6 +44,7 @@ import {
   HoldersRequest,
   MarkerFixesRequest,
   MissingSourcesRequest,
+  NamedFilesRequest,
   PermissionsRequest,
   PruneRequest,
   ReachRequest,
@@ -61,6 +62,7 @@ import { handleDownload, handleMissingSources } from './questions/download.ts'
 import { handleExplain } from './questions/explain.ts'
 import { handleFieldChoices, handleRequestExamples, handleSample } from './questions/form.ts'
 import { handleMarkerFixes } from './questions/markers.ts'
+import { handleNamedFiles } from './questions/named-files.ts'
 import { handleHolders, handlePermissions, handlePrune, handleSubjects } from './questions/permissions.ts'
 import { handleReach } from './questions/reach.ts'
 import { handleWorkloads } from './questions/workloads.ts'
@@ -104,6 +106,7 @@ export function registerFileRequests({ answer, answerText, answerItem }: Request
   answerText(ReachRequest, null, handleReach, 'verified files')
   answerText(WorkloadsRequest, null, handleWorkloads, 'verified files')
   answerText(CoverageRequest, null, handleCoverage, 'verified files')
+  answer(NamedFilesRequest, params => handleNamedFiles(session, params))
   answer(DiffRequest, (_, token) => handleDiff(session, token), 'verified files')
   answer(MissingSourcesRequest, (_, token) => handleMissingSources(session, token), 'verified files')
   answer(DownloadRequest, (params, token) => handleDownload(session, params, token))

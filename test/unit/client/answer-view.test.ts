@@ -15,7 +15,13 @@ test('a click before the server runs opens the view, whose first page says what 
   onTestFinished(() => void vi.useRealTimers())
   const idle = { onDidChange: vi.fn() } as never
   const activity = { onDidChange: vi.fn(), middleware: {} }
-  const view = createExplainView({ subscriptions: [] } as never, idle, idle, () => false, activity)
+  const view = createExplainView(
+    { subscriptions: [] } as never,
+    idle,
+    idle,
+    { canDownload: () => false, ask: async () => undefined },
+    activity,
+  )
 
   void view.showWhile(new Promise(() => undefined))
   await vi.advanceTimersByTimeAsync(1)
