@@ -5,12 +5,11 @@ import type { TargetDefinition } from '../../api/target.ts'
 import { chartNameOfArchive } from '../../base/archive-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
-import { concatTask, flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { destinationOf } from '../../cluster/gap.ts'
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import type { Chart } from '../../helm/render/chart.ts'
-import { INSTALLER_READERS } from '../../installers/index.ts'
 import type { ChartReference, DeclaredResource, InstalledRelease, InstallPlan } from '../../installers/plan.ts'
 import type { InstallableChart } from '../charts/chart-target.ts'
 import { listAccessReaders } from '../charts/policy-lines.ts'
@@ -29,6 +28,7 @@ import {
   type ResolvedRelease,
   toOpenChart,
 } from './installed-releases.ts'
+import { runInstallerReaders } from './reused-plans.ts'
 
 export interface BuiltPlans {
   /** One for each plan, with the releases whose names and namespaces are known. */
@@ -59,7 +59,7 @@ interface PlanSettings extends TestDataSettings {
 type ReaderSettings = Omit<PlanSettings, 'kubernetesVersion' | 'entryPoints'>
 
 export function* findPlans(project: Project, settings: PlanSettings, reuse: Reuse): Task<BuiltPlans> {
-  const plans = yield* readPlans(project, settings)
+  const plans = yield* readPlans(project, settings, reuse)
   const enabledFolders = new Set(
     plans.flatMap(({ releases }) => releases.filter(({ isDisabled }) => !isDisabled)).flatMap(listFolders),
   )
@@ -108,7 +108,7 @@ export function* findPlans(project: Project, settings: PlanSettings, reuse: Reus
 
 /** Lists the files that any installer reads, without building what it installs. */
 export function* listPathsOfInstallers(project: Project, settings: ReaderSettings): Task<string[]> {
-  const plans = yield* readPlans(project, { ...settings, targets: undefined })
+  const plans = yield* readPlans(project, { ...settings, targets: undefined }, createReuse())
   return plans.flatMap(plan => [...identifyPlan(plan).usedPaths])
 }
 
@@ -116,6 +116,7 @@ export function* listPathsOfInstallers(project: Project, settings: ReaderSetting
 function* readPlans(
   { files, fileAt, charts, kustomizationAt }: Project,
   settings: ReaderSettings,
+  reuse: Reuse,
 ): Task<InstallPlan[]> {
   const { targets, only, isIgnored, repository = '' } = settings
   const selected = targets
@@ -135,8 +136,7 @@ function* readPlans(
     },
     hclParser: settings.hclParser,
   }
-  const plans = yield* concatTask(INSTALLER_READERS, read => flatMapTask(read(view), plan => [plan]))
-  return plans
+  return (yield* runInstallerReaders(view, reuse))
     .flatMap(plan => {
       if (selected?.some(path => `${path}:`.startsWith(`${plan.name}:`)) ?? true) return plan
       return only === 'configured' && plan.manifests ? withoutReleases(plan) : []

@@ -1,6 +1,7 @@
 /** A program can install a chart through a library, as with Pulumi or CDK. Only its words tell what it sets. */
 
 import { isCodeFileName, isProgramFileName } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import { listCodePieces } from '../../installers/commands/code-pieces.ts'
 import { parseJobFile } from '../../installers/commands/job-yaml.ts'
@@ -31,17 +32,16 @@ export const isUnevaluatedProgram = (path: string, text: string): boolean =>
 
 const listWords = (text: string): string[] => blankCommentLines(text).match(/[\w-]+/g) ?? []
 
-/** Matches a.b.c=true, and an object such as { b: { c: True } }. */
-export function setsValue(text: string, argument: string): boolean {
-  const [path = '', value] = argument.split('=')
-  const [key, parent] = path.split('.').reverse()
+/** Creates a test for the --set arguments that a program has. It matches a.b.c=true, and an object such as { b: { c: True } }. */
+export function createSettingTest(text: string): (argument: string) => boolean {
   const words = listWords(text)
-  return words.some(
-    (word, i) =>
-      word === key &&
-      words[i + 1]?.toLowerCase() === value?.toLowerCase() &&
-      (parent === undefined || words.lastIndexOf(parent, i) >= 0),
-  )
+  const indexes = groupBy(words.keys(), i => words[i])
+  return argument => {
+    const [path = '', value] = argument.split('=')
+    const [key, parent] = path.split('.').reverse()
+    const parentIndex = parent === undefined ? 0 : (indexes.get(parent)?.[0] ?? Number.POSITIVE_INFINITY)
+    return (indexes.get(key) ?? []).some(i => i >= parentIndex && words[i + 1]?.toLowerCase() === value?.toLowerCase())
+  }
 }
 
 /** Finds a key that a changed line names, and that a role or policy reads in a chart whose folder the program names. */

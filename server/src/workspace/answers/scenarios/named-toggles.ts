@@ -4,7 +4,7 @@ import { isCodeFileName } from '../../../base/file-names.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import type { NamedText } from '../../../cluster/search-scope.ts'
 import { isChart } from '../../charts/chart-target.ts'
-import { isUnevaluatedProgram, setsValue } from '../../installed/unevaluated-programs.ts'
+import { createSettingTest, isUnevaluatedProgram } from '../../installed/unevaluated-programs.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { listPolicyKinds } from '../../target-selection/contents.ts'
 import { isFinalValue, type QueryContext } from '../context.ts'
@@ -27,11 +27,15 @@ export function* guessNamedToggles<T>(context: QueryContext<T>, rows: readonly R
     .filter(isChart)
     .filter(release => charts.some(({ path, isNamed }) => path === release.path && !isNamed))
   return yield* concatTask(isFinalValue(query, row.value) ? [] : releases, function* (release) {
-    const programs = snapshot.memo(listPrograms).filter(({ text }) => text().includes(release.chart.name))
-    const { toggles } =
-      programs.length > 0 ? yield* release.findKindToggles(listPolicyKinds(query.analyzer.id)) : { toggles: [] }
+    const programs = snapshot
+      .memo(listPrograms)
+      .filter(({ text }) => text().includes(release.chart.name))
+      .map(({ name, text }) => ({ name, sets: createSettingTest(text()) }))
+    if (programs.length === 0) return []
+    const isNamed = (argument: string) => programs.some(({ sets }) => sets(argument))
+    const { toggles } = yield* release.findKindToggles(listPolicyKinds(query.analyzer.id), isNamed)
     return toggles.flatMap(set => {
-      const program = programs.find(({ text }) => set.length > 0 && set.every(argument => setsValue(text(), argument)))
+      const program = programs.find(({ sets }) => set.length > 0 && set.every(sets))
       if (!program) return []
       return toTrial({
         type: 'named toggle',
