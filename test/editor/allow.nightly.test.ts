@@ -49,14 +49,14 @@ test('a person allows a request with a new file of an overlay, and logs one at a
     await seePreview(code)
     await code.screenshot('allow-new-file')
     appendFileSync(join(code.folder, 'prod/kustomization.yaml'), '# Edited elsewhere.\n')
-    await code.answerButton('Apply').click()
-    await eventually(async () => assert.match((await code.notifications()).join(), /a file has changed/))
-    await code.run('Notifications: Clear All Notifications')
-
-    await code.answerButton('Allow This').click()
-    await seePreview(code)
-    await code.answerButton('Apply').click()
-    await seeAnswer(code, /Allowed/)
+    // A click before the edit is computed again is refused.
+    await eventually(async () => {
+      await code
+        .answerButton('Apply')
+        .click({ timeout: 1_000 })
+        .catch(() => undefined)
+      await code.answerPage.getByRole('heading', { name: /Allowed/ }).waitFor({ timeout: 5_000 })
+    })
     await eventually(async () => assert.match((await code.lines())[1]?.text ?? '', /kind: Role/))
     assert.equal(readdirSync(join(code.folder, 'prod')).length, 2)
     await code.whenFocused()

@@ -21,6 +21,7 @@ spec:
 const FILES = {
   'web.yaml': policy('web', 'tcp'),
   'dns/policy.yaml': policy('dns', 'udp'),
+  'generate.sh': 'generate > prod/missing.yaml\n',
   'prod/kustomization.yaml': 'resources: [missing.yaml]\n',
 }
 

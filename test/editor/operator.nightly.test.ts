@@ -27,7 +27,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await code.clickRule('rule 4', 'near miss')
     await eventually(async () => assert.match((await code.status()).join(), /YAML/))
     await code.page.keyboard.press('End')
-    await code.answerPage.getByRole('link', { name: 'backup.go:11' }).click()
+    await code.answerPage.getByRole('link', { name: 'backup.go:11', exact: true }).click()
     await eventually(async () => assert.match((await code.status()).join(), /Ln 11,/))
     await code.screenshot('operator-denied')
     await code.page.keyboard.press('Home')

@@ -56,6 +56,12 @@ async function explainMergedRow(code: VsCode): Promise<void> {
   await page(code).getByRole('link', { name: 'Explain mall/personalized-offers → mall/inventory' }).click()
   await expectAnswer(code, /^Allowed.*mall\/personalized-offers → mall\/inventory/)
   await code.screenshot('reach-filtered')
+  const path = join(code.folder, 'mall.yaml')
+  writeFileSync(path, MALL.replace('8005', '8006'))
+  await page(code).getByText('8006').first().waitFor({ state: 'attached' })
+  assert.equal(await page(code).getByRole('searchbox').inputValue(), 'offers inventory')
+  writeFileSync(path, MALL)
+  await page(code).getByText('8005').first().waitFor({ state: 'attached' })
 }
 
 async function focusOnWorkload(code: VsCode): Promise<void> {
@@ -73,11 +79,13 @@ async function focusOnWorkload(code: VsCode): Promise<void> {
   await code.screenshot('reach-picture')
 }
 
-/** The rule opens next to the picture, which stays open. */
+/** An arrow opens its answer, which links to the rule. The picture stays open. */
 async function followLine(code: VsCode): Promise<void> {
   await page(code).locator('.ports', { hasText: '8005' }).click()
   const ruleStart = MALL.lastIndexOf('"from"', MALL.indexOf('8005'))
   const ruleLine = MALL.slice(0, ruleStart).split('\n').length - 1
+  await expectAnswer(code, /^Allowed.*mall\/basket → mall\/basket-cache/)
+  await code.answerPage.getByRole('link', { name: `mall.yaml:${ruleLine}` }).click()
   await eventually(async () => {
     assert.deepEqual(await code.page.locator('.line-numbers.active-line-number').allTextContents(), [`${ruleLine}`])
   })

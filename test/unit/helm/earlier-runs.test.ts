@@ -1,9 +1,10 @@
-/** A search that reuses the runs of templates gets what a full rendering prints. */
+/** A rendering that reuses the runs of templates has the text and the source map of a full one. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import { test } from 'vitest'
-import { createEarlierRuns, type RunOnce, runEachTime } from '../../../server/src/helm/analysis/earlier-runs.ts'
 import { attemptWithBudget, createRenderBudget, RenderError } from '../../../server/src/helm/model/failure.ts'
+import type { Traced } from '../../../server/src/helm/model/trace.ts'
+import { createEarlierRuns, type RunOnce, runEachTime } from '../../../server/src/helm/render/earlier-runs.ts'
 import { planRendering, runTemplate } from '../../../server/src/helm/render/plan.ts'
 import { open, shop } from '../../support/helm/charts.ts'
 
@@ -26,6 +27,7 @@ const MAPS = [
   '(coalesce $.Values.b.in $.Values.a)',
   '(dict "in" $.Values.b)',
   '(pick $.Values.a "in")',
+  '(omit $.Values "list" "text")',
   '(deepCopy $.Values.a)',
 ]
 
@@ -50,6 +52,9 @@ const STATEMENTS = [
   '{{ $_ := set M "new" 1 }}',
   '{{ $_ := unset M "x" }}',
   '{{ $_ := merge dict M N }}',
+  '{{ merge (dict "x" 0) M N | toYaml }}',
+  '{{ (merge (dict "in" (dict "y" 0)) M).in.x }}',
+  '{{ (merge (dict "a" 0) $).Values.b.x }}',
   '{{ $_ := mergeOverwrite M (deepCopy N) }}',
   '{{ range $.Values.list }}{{ $_ := set . "x" (M).x }}{{ end }}',
   '{{ $_ := set $ "kept" M }}',
@@ -57,7 +62,7 @@ const STATEMENTS = [
 ]
 
 const SETTINGS =
-  'a.x=9 a.on=false a.in.x=9 a.new=1 b.x=9 b.x=null b.in.x=9 empty.x=9 list[0].x=9,list[1].x=5 text=plain'
+  'a.x=1 a.x=9 a.on=false a.in.x=9 a.new=1 b.x=9 b.x=null b.in.x=9 empty.x=9 list[0].x=9,list[1].x=5 text=plain'
 
 const map = fc.constantFrom(...MAPS)
 const statement = fc
@@ -65,6 +70,13 @@ const statement = fc
   .map(([text, m, n]) => text.replace(/\b[MN]\b/g, letter => (letter === 'M' ? m : n)))
 const template = fc.array(statement, { minLength: 1, maxLength: 3 }).map(statements => statements.join(' '))
 const attempts = fc.array(fc.subarray(SETTINGS.split(' '), { maxLength: 2 }), { minLength: 2, maxLength: 6 })
+
+/** Appends the source of each line that comes from the values. */
+const withOrigins = ({ text, locate }: Traced): string =>
+  text.replace(/\S.*/g, (line, start: number) => {
+    const origin = locate({ start, end: start + line.length })
+    return origin?.file.path.endsWith('values.yaml') ? `${line} @${origin.start}` : line
+  })
 
 /** Returns the output of each attempt, and how many templates have run. */
 function search(templates: readonly string[], sets: readonly string[][], runOnce: RunOnce<string>) {
@@ -78,9 +90,9 @@ function search(templates: readonly string[], sets: readonly string[][], runOnce
       return plan.templates
         .filter(({ isPartial }) => !isPartial)
         .map(planned =>
-          runOnce(planned, plan.definitions(), recorder => {
+          runOnce(planned, plan.definitions(), (definitions, recorder) => {
             runCount++
-            return runTemplate(planned, plan.definitions(), { recorder }).text
+            return withOrigins(runTemplate(planned, definitions, { recorder }))
           }),
         )
     })

@@ -2,7 +2,7 @@
  * Creates Helm's built-in objects, such as .Capabilities, with the content that `helm install` 4.2 gives them in a
  * cluster without add-ons.
  */
-import { memoize } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { builtInResources, isServedAt } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { encodeBase64 } from '../functions/encodings.ts'
@@ -105,17 +105,20 @@ export function createChartObject({ chart: { fields }, name, dependencies }: Ins
 export const sourceOfFileInChart = ({ isArchived }: LoadedChart, file: ChartFile): Source =>
   isArchived ? NOWHERE : sourceOfChartFile(file)
 
+const toBytes = (file: ChartFile, source: Source): Value => ({
+  read: () => file.text(),
+  toBase64: () => encodeBase64(file.text()),
+  source,
+})
+
+/** The inputs of two runs are compared by identity. */
+const getBytes = memoizeByObject((file: ChartFile) => toBytes(file, sourceOfChartFile(file)))
+
 export function createFilesObject(chart: LoadedChart): Dict {
   const files = createDict({}, 'engine.files')
   for (const [path, file] of chart.files) {
     if (!/^(?:templates\/|(?:Chart\.(?:yaml|lock)|values\.(?:yaml|schema\.json))$)/.test(path))
-      files.set(path, {
-        value: {
-          read: () => file.text(),
-          toBase64: () => encodeBase64(file.text()),
-          source: sourceOfFileInChart(chart, file),
-        },
-      })
+      files.set(path, { value: chart.isArchived ? toBytes(file, NOWHERE) : getBytes(file) })
   }
   return files
 }

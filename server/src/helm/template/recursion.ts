@@ -3,6 +3,7 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { type Result, toPlainValue } from '../functions/signature.ts'
 import { failAtLimit, failRendering } from '../model/failure.ts'
+import { MAP_CHANGERS } from '../model/inputs.ts'
 import { isDict, isList, type Value } from '../model/value.ts'
 import type { Statement } from './parse.ts'
 
@@ -14,15 +15,6 @@ export interface Call {
   /** A map was changed since the run began, so the same argument can give another result. */
   hasChangedMap?: boolean
 }
-
-const MAP_CHANGERS: ReadonlySet<string> = new Set([
-  'set',
-  'unset',
-  'merge',
-  'mustMerge',
-  'mergeOverwrite',
-  'mustMergeOverwrite',
-])
 
 export function noteFunctionCall(innermost: Call | undefined, name: string): void {
   if (!MAP_CHANGERS.has(name)) return
