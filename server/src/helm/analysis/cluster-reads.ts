@@ -33,12 +33,18 @@ interface Dependence {
   isUndecided?: boolean
 }
 
-const join = (a: Dependence = {}, b: Dependence = {}): Dependence => ({
-  readsCluster: a.readsCluster || b.readsCluster,
-  readsInTpl: a.readsInTpl || b.readsInTpl,
-  isChanged: a.isChanged || b.isChanged,
-  isUndecided: a.isUndecided || b.isUndecided,
-})
+/** Nearly all results have no flag, and share this object. */
+const NONE: Dependence = {}
+
+function join(a = NONE, b = NONE): Dependence {
+  if (a === NONE || b === NONE) return a === NONE ? b : a
+  return {
+    readsCluster: a.readsCluster || b.readsCluster,
+    readsInTpl: a.readsInTpl || b.readsInTpl,
+    isChanged: a.isChanged || b.isChanged,
+    isUndecided: a.isUndecided || b.isUndecided,
+  }
+}
 
 const READS_CLUSTER: Dependence = { readsCluster: true }
 
@@ -55,6 +61,8 @@ const FIELDS_OF_CLUSTER = [
   ['IsUpgrade', 'IsInstall', 'Revision'],
   ['APIVersions', 'KubeVersion', 'HelmVersion'],
 ]
+
+const CLUSTER_FIELD_NAMES = new Set(FIELDS_OF_CLUSTER.flat())
 
 /** Stands for all keys of a map. */
 const ANY_KEY = Symbol('any key')
@@ -134,6 +142,7 @@ class ReadFollower implements Tracer {
     const { edited, reading, isWritten } = this.changes
     const combined = join(direct, included)
     const isChanged = direct.isChanged || edited.has(statement) || reading.has(statement)
+    if (combined === NONE && !isChanged) return NONE
     const isClusterDependent = this.isClusterDependent(combined)
     return {
       readsCluster: combined.readsCluster,
@@ -157,7 +166,7 @@ class ReadFollower implements Tracer {
   onStatement(statement: Statement): void {
     const outer = this.running.at(-1)
     const context = join(outer?.context, outer?.isInBranch ? join(outer.direct, outer.included) : outer?.direct)
-    this.running.push({ statement, direct: {}, included: {}, context, isInBranch: false })
+    this.running.push({ statement, direct: NONE, included: NONE, context, isInBranch: false })
   }
 
   onBranch(): void {
@@ -172,13 +181,14 @@ class ReadFollower implements Tracer {
     // An assignment has no effect until its variable is used.
     if (statement.type === 'action' && statement.pipeline.slots.length > 0) return
     if (dependence.isUndecided) this.undecided.add(statement)
-    const caller = this.running.findLast(({ isInBranch }) => !isInBranch)
+    const caller = dependence === NONE ? undefined : this.running.findLast(({ isInBranch }) => !isInBranch)
     if (caller) caller.included = join(caller.included, { ...dependence, isChanged: false })
   }
 
   onDot(): void {
+    if (!this.changes.edited.has(this.current.statement)) return
     const source = this.running.slice(0, -1).findLast(({ statement }) => statement.type !== 'if')
-    if (source?.direct.readsCluster && this.changes.edited.has(this.current.statement)) this.add(READS_CLUSTER)
+    if (source?.direct.readsCluster) this.add(READS_CLUSTER)
   }
 
   onVariable(scope: object, slot: number): void {
@@ -199,7 +209,7 @@ class ReadFollower implements Tracer {
   }
 
   onRead(dict: Dict, key: string): void {
-    if (listFieldsOfCluster(dict).includes(key)) this.add(READS_CLUSTER)
+    if (CLUSTER_FIELD_NAMES.has(key) && listFieldsOfCluster(dict).includes(key)) this.add(READS_CLUSTER)
     this.add(this.ofEntries.get(dict)?.get(key))
     this.add(this.ofEntries.get(dict)?.get(ANY_KEY))
   }

@@ -1,6 +1,7 @@
 /** Unknown values in a helmfile. They are placeholders that remember their source, and those of `env` also their default. */
 
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { memoizeLast } from '../../base/memoize.ts'
 import { sha256Hex } from '../../helm/functions/encodings.ts'
 import { spendCharacters } from '../../helm/model/failure.ts'
 import { toJson } from '../../helm/model/format.ts'
@@ -34,8 +35,10 @@ export const dropSources = (text: string): string => text.replace(SOURCE_MARK, '
 
 /** The environment variables that the unknown parts of a text are computed from, as "$NAME". */
 export const listVariables = (text: string): string[] => [
-  ...new Set(text.match(SOURCE_MARK)?.flatMap(mark => decodeSource(mark).split(' ').slice(1))),
+  ...new Set(text.match(SOURCE_MARK)?.flatMap(mark => listVariablesOfMark(mark))),
 ]
+
+const listVariablesOfMark = memoizeLast(mark => decodeSource(mark).split(' ').slice(1), 1_000)
 
 /** Leaves only the sources of a text's unknown parts. */
 export const listUnknownSources = (text: string): string[] => text.match(SOURCE_MARK) ?? []
@@ -46,9 +49,17 @@ export function markSource(operation: string, inputs: readonly Value[], unknown 
   spendCharacters(text.length)
   const [name] = inputs
   const isVariable = /^(?:env|requiredEnv)$/.test(operation) && typeof name === 'string' && /^\w{1,80}$/.test(name)
-  const names = isVariable ? [`$${name}`] : listVariables(text).slice(0, DISPLAY_LIMITS.variables)
-  return dropSources(unknown) + encodeSource([sha256Hex(text).slice(0, 12), ...names].join(' '))
+  if (isVariable) return dropSources(unknown) + createMark(text, [`$${name}`])
+  return dropSources(unknown) + (text.length < 1_000 ? markRecentResult : markResult)(text)
 }
+
+const createMark = (text: string, names: readonly string[]): string =>
+  encodeSource([sha256Hex(text).slice(0, 12), ...names].join(' '))
+
+const markResult = (text: string): string => createMark(text, listVariables(text).slice(0, DISPLAY_LIMITS.variables))
+
+/** Each outcome of a template computes nearly the same unknown values. */
+const markRecentResult = memoizeLast(markResult, 1_000)
 
 /** The result of `env "X" | default FALLBACK`. */
 export function markDefault(fallback: string): string {

@@ -8,7 +8,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import { resolvePath } from '../files/paths.ts'
-import { fileOfText, withUri } from '../files/source-file.ts'
+import { fileOfText, type SourceFile, withUri } from '../files/source-file.ts'
 import type { WorkTree } from '../files/work-tree.ts'
 import type { TargetFiles, Targets } from '../snapshot/find-targets.ts'
 import { createSnapshot, type Snapshot, withDiscoveredTargets } from '../snapshot/snapshot.ts'
@@ -105,7 +105,7 @@ function openDependents(
   if (hasAllBuilds) return undefined
   const isTooLarge = selected.files.filter(({ uri }) => !askedUris.has(uri)).length > INPUT_LIMITS.dependentFiles
   const files = (isTooLarge ? [] : selected.files)
-    .map(file => withUri(file, file.uri))
+    .map(file => findSameChartFile(file.uri, asked, workTree) ?? withUri(file, file.uri))
     .sort((a, b) => (a.uri < b.uri ? -1 : 1))
   const snapshot = createSnapshot(files, {
     ...settings,
@@ -115,6 +115,12 @@ function openDependents(
   })
   const toAsked = (name: string) => askedUris.get(name) ?? workTree.uriOf(name)
   return { snapshot, toOwn, toAsked, listOwnUris: uri => listAliases(toOwn(uri)), isTooLarge }
+}
+
+/** Both snapshots then parse and run a template only once. */
+function findSameChartFile(name: string, asked: Snapshot, workTree: WorkTree): SourceFile | undefined {
+  const file = workTree.nameOf(name) === name ? asked.files.get(name) : undefined
+  return file && !file.isForHelm && asked.project().charts.isOfChart(name) ? file : undefined
 }
 
 const AT_ROOT = {
