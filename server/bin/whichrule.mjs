@@ -13,7 +13,7 @@ const COLLECT_EARLIER = '--heap-growing-percent=40'
 const isEditor = process.argv[2] === 'lsp' && process.argv.some(word => /^--(stdio|node-ipc|socket|pipe)\b/.test(word))
 // The flags are a part of the code cache's checksum, so they are set before the start.
 if (!isEditor) setFlagsFromString(OPTIMIZE_LATER)
-if (process.argv[2] === 'check') setFlagsFromString(COLLECT_EARLIER)
+if (['check', 'diff'].includes(process.argv[2])) setFlagsFromString(COLLECT_EARLIER)
 const words = process.argv.slice(2)
 const isAboutItself = /^(-[vV]|(--)?version|help|)$/.test(words[0] ?? '') || words.some(word => /^(-h|--help)$/.test(word))
 createRequire(import.meta.url)('./start.cjs')(isEditor ? 'lsp/server.js' : 'cli.cjs', !isAboutItself)

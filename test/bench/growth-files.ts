@@ -165,3 +165,19 @@ export const generateReleases = (count: number, { path, header, formatRelease }:
   ...Object.fromEntries(listChartFiles('app', 'watch')),
   [path]: header + repeat(count, index => formatRelease(`team${index}`, chooseVerb(index, count))),
 })
+
+/** An application that deploys the root of its source, next to many folders that an edit of the base does not reach. */
+export const generateApplications = (count: number): Files =>
+  Object.fromEntries(
+    numbers(count).flatMap(index => [
+      [`team${index}/access.yaml`, formatAccess('app', `team${index}`, formatRule('configmaps', 'watch'))],
+      [
+        `team${index}/application.yaml`,
+        `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: { name: team${index} }
+spec: { source: { repoURL: "https://example.com/team${index}.git", path: . } }
+`,
+      ],
+    ]),
+  )

@@ -1,5 +1,6 @@
 import type { Files } from './commands.ts'
 import {
+  generateApplications,
   generateBase,
   generateCharts,
   generateCidrGroup,
@@ -48,6 +49,13 @@ export const SCENARIOS: readonly Scenario[] = [
     files: size => ({ ...generateBase('configmaps'), ...generateOverlays(size) }),
     changes: () => generateBase('configmaps, secrets'),
     expected: () => /secrets/i,
+  },
+  {
+    name: 'allow in a folder, N applications elsewhere',
+    size: 300,
+    args: ['allow', 'list secrets -n default --as default/app', 'base'],
+    files: size => ({ ...generateBase('configmaps'), ...generateApplications(size) }),
+    expected: () => /^\+.*secrets/m,
   },
   {
     name: 'diff, N changed role files',

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { applyPatch, parsePatch } from 'diff'
 import { test } from 'vitest'
+import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
 import table from '../cases/changes/allow.json' with { type: 'json' }
 import { watchWorkspace } from './workspace.ts'
 
@@ -124,3 +125,28 @@ test('allow in the folder of an overlay writes a new object there, and not into 
   assert.match(stdout, /^\+\+\+ .*web-nodes\.yaml$/m)
   assert.doesNotMatch(stdout, /account\.yaml|Not checked/)
 })
+
+/** Flux builds every file of the repository, if `path` shows that its source is this one. */
+function allowBelowRoot(fileCount: number, path: string) {
+  const { run, write } = watchWorkspace()
+  run('git init --quiet && mkdir app flux many')
+  const rbac = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: web, namespace: shop}\n'
+  write('app/role.yaml', `${rbac}kind: Role\nrules:\n  - {apiGroups: [""], resources: [pods], verbs: [get]}\n`)
+  const subjects = 'subjects: [{kind: ServiceAccount, name: web, namespace: shop}]'
+  write('app/binding.yaml', `${rbac}kind: RoleBinding\nroleRef: {kind: Role, name: web}\n${subjects}\n`)
+  const sync = (name: string, folder: string) =>
+    `apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: ${name}}\nspec: {path: "${folder}", sourceRef: {kind: GitRepository, name: own}}\n`
+  write('flux/sync.yaml', `${sync('flux', path)}---\n${sync('root', './')}`)
+  run(`for i in $(seq ${fileCount}); do echo 'a: 1' >many/$i.yaml; done`)
+  return run('cd app && whichrule allow "list pods -n shop --as shop/web"')
+}
+
+test('an edit is refused if the builds that use it are beyond the limit', () => {
+  assert.match(allowBelowRoot(3, './flux').stdout, /^\+.*list/m)
+  const { stdout, stderr } = allowBelowRoot(INPUT_LIMITS.dependentFiles + 1, './flux')
+  assert.match(stdout + stderr, /An edit in .* is refused, because the builds that may use it have more than 10,000/)
+  assert.doesNotMatch(stdout, /^\+/m)
+})
+
+test('the root of another repository does not bring in all files', () =>
+  assert.match(allowBelowRoot(INPUT_LIMITS.dependentFiles + 1, './elsewhere').stdout, /^\+.*list/m))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { buildCallGraph } from '../../../server/src/helm/analysis/call-graph.ts'
-import { isRuledOut } from '../../../server/src/helm/analysis/fixed-conditions.ts'
+import { findPossiblePath } from '../../../server/src/helm/analysis/fixed-conditions.ts'
 import { open, shop } from '../../support/helm/charts.ts'
 
 const HAS_CONTEXT = '{{ if hasKey . "context" }}'
@@ -13,7 +13,9 @@ function listOpenBranches(start: string, call: string, values = ''): string[] {
   const { chart } = open(shop({ 'templates/_helpers.tpl': helper, 'templates/a.yaml': call, 'values.yaml': values }))
   const { statements } = buildCallGraph(chart.loaded)
   return statements.flatMap(placed =>
-    placed.statement.type === 'text' && !isRuledOut(chart.loaded, placed) ? placed.statement.text : [],
+    placed.statement.type === 'text' && findPossiblePath(chart.loaded, placed).templates.size > 0
+      ? placed.statement.text
+      : [],
   )
 }
 

@@ -8,19 +8,28 @@ import type { LoadedChart } from '../load/load.ts'
 import type { ChartFile } from '../model/types.ts'
 import { parseTemplateFile } from '../render/plan.ts'
 import type { Command, Operand, Pipeline, Statement } from '../template/parse.ts'
-import { buildCallGraph, findCallPath, listIncludedNames, listOperands, type PlacedStatement } from './call-graph.ts'
+import {
+  buildCallGraph,
+  findCallPath,
+  listIncludedNames,
+  listOperands,
+  type PathToStatement,
+  type PlacedStatement,
+} from './call-graph.ts'
 
-/** Whether the arguments of all calls make a helper skip a statement. */
-export function isRuledOut(chart: LoadedChart, targetStatement: PlacedStatement): boolean {
+/** Returns the path to a statement without the calls whose arguments make a helper skip it. It has no templates if all do. */
+export function findPossiblePath(chart: LoadedChart, targetStatement: PlacedStatement): PathToStatement {
   const { callersOf, pathTo } = buildCallGraph(chart)
   const helpers = new Set<string>()
-  const { callSites } = findCallPath(targetStatement, callee => {
+  let hasSkippingCall = false
+  const path = findCallPath(targetStatement, callee => {
     const { definition = '' } = callee
     helpers.add(definition)
-    return callersOf(definition).filter(caller => canRun(caller, callee, definition))
+    const callers = callersOf(definition).filter(caller => canRun(caller, callee, definition))
+    hasSkippingCall ||= callers.length < callersOf(definition).length
+    return callers
   })
-  if (callSites.size > 0 || pathTo(targetStatement).callSites.size === 0) return false
-  return ![...helpers].some(createHiddenCallTest(chart))
+  return hasSkippingCall && ![...helpers].some(createHiddenCallTest(chart)) ? path : pathTo(targetStatement)
 }
 
 /** Creates a test for the helpers that a computed name, or a text for `tpl`, can include. The call graph lacks these calls. */
