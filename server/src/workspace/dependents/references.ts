@@ -14,7 +14,7 @@ import { listLocalSources } from '../../installers/terraform/modules.ts'
 import { hasKeysOfChart, isNamedAfter } from '../charts/values-files.ts'
 import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts, maySetTerraformVariables } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
-import type { SourceFile } from '../files/source-file.ts'
+import { type SourceFile, withUri } from '../files/source-file.ts'
 import { listDeployedRoots } from '../installed/repository.ts'
 import { listBuildReferences } from '../project/generator-inputs.ts'
 import { readKustomizationFile } from '../project/project.ts'
@@ -158,7 +158,9 @@ const namesRoot = (text: string): boolean =>
 export function listRootReferences(index: RepositoryIndex): (Reference & { referrer: string })[] {
   const files = [...index.files.values()].filter(({ path }) => isYamlPath(path) && !isInChart(path, index))
   if (!files.some(file => namesRoot(file.text()))) return []
-  return listDeployedRoots([...index.files.keys()], files).map(({ file, root }) => ({
+  // The files of a work tree only have their text.
+  const parsable = files.map(file => withUri(file, file.uri))
+  return listDeployedRoots([...index.files.keys()], parsable).map(({ file, root }) => ({
     ...toFolderReference(root, index),
     referrer: file,
   }))
