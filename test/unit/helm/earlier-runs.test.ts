@@ -41,6 +41,7 @@ const STATEMENTS = [
   '{{ empty M }}{{ kindOf (M).in }}',
   '{{ hasKey M "new" }}',
   '{{ keys M }}',
+  '{{ keys (dict M 1) }}',
   '{{ range $key, $_ := M }}{{ $key }}{{ end }}',
   '{{ range M }}{{ . }}{{ end }}',
   '{{ range list M N }}{{ .x }}{{ end }}',

@@ -16,7 +16,7 @@ export type Input =
 
 /** These only pass their arguments along, or test their shape. Any function that is not named here reads all of its arguments. */
 const PASSING_FUNCTIONS: ReadonlySet<string> = new Set(
-  'dict list tuple default empty coalesce all any not ternary kindOf kindIs typeOf typeIs'.split(' '),
+  'list tuple default empty coalesce all any not ternary kindOf kindIs typeOf typeIs'.split(' '),
 )
 
 /** These move or count the entries of their first argument, and pass the other arguments along. */
@@ -32,9 +32,9 @@ export const MAP_CHANGERS: ReadonlySet<string> = new Set([
 ])
 
 /** Beyond this, comparing the inputs would take longer than running the template. */
-const MOST_STEPS = 3_000
+const RECORDING_STEPS = 3_000
 
-export const isCollection = (value: unknown): value is Collection => isDict(value) || isList(value)
+export const isDictOrList = (value: unknown): value is Collection => isDict(value) || isList(value)
 
 /** What a template can tell without reading an entry: the truth and the type. */
 function describeShape(value: Collection): string {
@@ -45,7 +45,7 @@ function describeShape(value: Collection): string {
 export class InputRecorder {
   private readonly inputs: Input[] = []
   private readonly reached = new Map<Collection, { index: number; keys: Set<string>; depth?: 'entries' | 'content' }>()
-  private readonly budget = { steps: MOST_STEPS }
+  private readonly budget = { steps: RECORDING_STEPS }
   private mayWrite = false
 
   constructor(scope: Dict) {
@@ -54,7 +54,7 @@ export class InputRecorder {
 
   /** The number of entries that were copied. */
   get cost(): number {
-    return MOST_STEPS - this.budget.steps
+    return RECORDING_STEPS - this.budget.steps
   }
 
   /** Returns undefined if the run has read too much, or has changed what it read. */
@@ -68,7 +68,7 @@ export class InputRecorder {
     if (!owner || owner.keys.has(key)) return
     owner.keys.add(key)
     const value = dict.get(key)?.value
-    if (!isCollection(value)) return void this.inputs.push({ type: 'scalar', from: owner.index, key, value })
+    if (!isDictOrList(value)) return void this.inputs.push({ type: 'scalar', from: owner.index, key, value })
     const target = this.reached.get(value) ?? { index: this.reached.size, keys: new Set() }
     this.reached.set(value, target)
     this.inputs.push({ type: 'collection', from: owner.index, key, to: target.index, shape: describeShape(value) })
@@ -78,9 +78,9 @@ export class InputRecorder {
   readContent(value: Value): void {
     const pending = new Set([value])
     for (const each of pending) {
-      if (this.budget.steps < 0 || !isCollection(each) || this.copyIfInput(each)) continue
+      if (this.budget.steps < 0 || !isDictOrList(each) || this.copyIfInput(each)) continue
       this.budget.steps -= isDict(each) ? each.size : each.length
-      for (const item of each.values()) if (!isUnreadCopy(item) && isCollection(item.value)) pending.add(item.value)
+      for (const item of each.values()) if (!isUnreadCopy(item) && isDictOrList(item.value)) pending.add(item.value)
     }
   }
 
@@ -98,7 +98,7 @@ export class InputRecorder {
 
   /** Returns false if the run has made the collection. */
   private copyIfInput(value: Value): boolean {
-    const known = isCollection(value) ? this.reached.get(value) : undefined
+    const known = isDictOrList(value) ? this.reached.get(value) : undefined
     if (!known || known.depth === 'content') return known !== undefined
     known.depth = 'content'
     const copy = attemptWithBudget(this.budget, () => copyItem({ value }).value)
@@ -125,6 +125,7 @@ export class InputRecorder {
     this.mayWrite ||= MAP_CHANGERS.has(name)
     const [first = null, ...others] = args
     if (name === 'index' || name === 'get' || name === 'hasKey' || name === 'Get') this.readPath(first, others)
+    else if (name === 'dict') for (const key of args.filter((_, i) => i % 2 === 0)) this.readContent(key)
     else if (name === 'dig') this.readPath(args.at(-1) ?? null, args.slice(0, -2))
     else if (SHALLOW_FUNCTIONS.has(name)) this.readEntries(first)
     else if (MAP_CHANGERS.has(name)) this.readMerged(args)
@@ -147,11 +148,11 @@ export function hasSameInputs(inputs: readonly Input[], reached: Collection[]): 
     if (input.type === 'keys') return hasKeys(owner as Dict, input.places)
     const value = (owner as Dict).get(input.key)?.value
     if (input.type === 'scalar') return Object.is(value, input.value)
-    if (!isCollection(value)) return false
+    if (!isDictOrList(value)) return false
     reached[input.to] ??= value
     return reached[input.to] === value && describeShape(value) === input.shape
   }
-  return attemptWithBudget({ steps: MOST_STEPS }, () => inputs.every(isSame)) === true
+  return attemptWithBudget({ steps: RECORDING_STEPS }, () => inputs.every(isSame)) === true
 }
 
 const hasKeys = (dict: Dict, places: ReadonlyMap<string, Item['place']>): boolean =>
@@ -167,7 +168,7 @@ function isSameItem(a: Item, b: Item | undefined): boolean {
 }
 
 function isSameValue(a: Value, b: Value): boolean {
-  if (!isCollection(a) || !isCollection(b)) return Object.is(a, b)
+  if (!isDictOrList(a) || !isDictOrList(b)) return Object.is(a, b)
   if (describeShape(a) !== describeShape(b)) return false
   if (isList(a)) return isList(b) && a.length === b.length && a.every((item, i) => isSameItem(item, b[i]))
   return isDict(b) && a.size === b.size && [...a].every(([key, item]) => isSameItem(item, b.get(key)))

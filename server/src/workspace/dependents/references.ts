@@ -14,8 +14,7 @@ import { listLocalSources } from '../../installers/terraform/modules.ts'
 import { hasKeysOfChart, isNamedAfter } from '../charts/values-files.ts'
 import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts, maySetTerraformVariables } from '../files/deployers.ts'
 import { joinPath, listAncestorFolders, listFolders } from '../files/paths.ts'
-import { type SourceFile, withUri } from '../files/source-file.ts'
-import { listDeployedRoots } from '../installed/repository.ts'
+import type { SourceFile } from '../files/source-file.ts'
 import { listBuildReferences } from '../project/generator-inputs.ts'
 import { readKustomizationFile } from '../project/project.ts'
 
@@ -120,10 +119,8 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
       : Array.from(text.matchAll(FOLDER_VALUE), ([, word = '']) => word),
   )
   const roots = words.size > 0 ? listAncestorFolders(file.path) : []
-  // A chart's template is not parsed, so `listRootReferences` cannot tell which root it means.
-  const isCandidate = !isInChart(file.path, index)
-  const rootReferences = namesRoot(text) ? roots.map(path => toFolderReference(path, index, { isCandidate })) : []
-  const references = [...words].flatMap(word => {
+  return [...words].flatMap(word => {
+    // root-references.ts has these.
     if (joinPath('', word) === '') return []
     const namedFiles = isApplication && isYamlPath(word) ? (index.filesByName.get(fileNameOfPath(word)) ?? []) : []
     const [fixedPart = ''] = word.split(/[^/]*[*{$]/)
@@ -136,35 +133,13 @@ function listApplicationPaths(file: SourceFile, index: RepositoryIndex): Referen
         .map(path => toFolderReference(path, index, isPattern ? { isRecursive: true } : {})),
     ]
   })
-  return [...rootReferences, ...references]
 }
 
-const toFolderReference = (path: string, index: RepositoryIndex, fields?: Partial<Reference>): Reference => ({
+export const toFolderReference = (path: string, index: RepositoryIndex, fields?: Partial<Reference>): Reference => ({
   path,
   isRecursive: !index.kustomizations.has(path),
   ...fields,
 })
-
-const ROOT_PATH = /\bpath["']?: *["']?\.?\/?["']? *(?:[,}#]|$)/m
-
-/** Without a path, Flux also builds the root. */
-const namesRoot = (text: string): boolean =>
-  mayHaveEntryPoint(text) && (ROOT_PATH.test(text) || (text.includes('sourceRef') && !text.includes('path')))
-
-/**
- * The path "." exists below every folder, and all files could be needed for it. So these applications are parsed, and
- * get the root that a build would give them.
- */
-export function listRootReferences(index: RepositoryIndex): (Reference & { referrer: string })[] {
-  const files = [...index.files.values()].filter(({ path }) => isYamlPath(path) && !isInChart(path, index))
-  if (!files.some(file => namesRoot(file.text()))) return []
-  // The files of a work tree only have their text.
-  const parsable = files.map(file => withUri(file, file.uri))
-  return listDeployedRoots([...index.files.keys()], parsable).map(({ file, root }) => ({
-    ...toFolderReference(root, index),
-    referrer: file,
-  }))
-}
 
 /** A path in a script or a helmfile can be built from variables, so the name of a chart's folder or of a file is enough. */
 function listInstallerPaths(file: SourceFile, { charts, filesByName, folders }: RepositoryIndex): Reference[] {

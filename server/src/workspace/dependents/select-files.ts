@@ -14,12 +14,12 @@ import {
   isYamlPath,
   listPossibleValuesFiles,
   listReferences,
-  listRootReferences,
   listStandIns,
   mayHaveApplication,
   type Reference,
   type RepositoryIndex,
 } from './references.ts'
+import { listRootReferences } from './root-references.ts'
 
 /** Which file refers to what, in both directions. */
 export interface ReferenceGraph extends RepositoryIndex {

@@ -2,12 +2,15 @@
 
 import { isSizeOrPlace } from '../../base/access-keys.ts'
 import { fileNameOfPath, isTerraformFile } from '../../base/file-names.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Gap, type GapInput, IN_ALL_NAMESPACES, IN_TARGET, scopeOfDestination } from '../../cluster/gap.ts'
+import type { ValuesLayer } from '../../helm/model/types.ts'
 import type { Chart } from '../../helm/render/chart.ts'
 import type { ChartReference, InstalledRelease, InstallPlan, Unknown } from '../../installers/plan.ts'
 import { elidePlaceholders, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { flattenTree } from '../../yaml/same-content.ts'
 import { createOpenChart, defaultReleaseName, type InstallableChart } from '../charts/chart-target.ts'
 import {
   describeUnreadPart,
@@ -78,6 +81,8 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
     inputs: [
       chart,
       ...(release.decidingInputs ? findFiles(release.decidingInputs.map(({ path }) => path)) : files),
+      // A template can also compute values from whether a file exists.
+      ...release.values.map(serializeLayer),
       release.name,
       release.namespace,
       editableFile,
@@ -85,6 +90,11 @@ function describe({ release, key }: ResolvedRelease, chart: Chart, context: Plan
     ],
   }
 }
+
+const serializeLayer = memoizeByObject((layer: ValuesLayer): string => {
+  if ('root' in layer) return flattenTree(layer.root).join('\0')
+  return 'set' in layer ? layer.set : layer.file.path
+})
 
 /** A caller can only change what the command leaves unknown. */
 const inputsOfCalls = ({ values, unknown }: InstalledRelease, { calls = [] }: InstallPlan): GapInput[] =>
