@@ -45,7 +45,7 @@ const common = {
   bundle: true,
   format: 'esm',
   // The server also runs in the Node of the oldest supported VS Code, and in browsers.
-  target: 'es2022',
+  target: 'es2024',
   logLevel: 'warning',
   sourcemap: true,
   metafile: true,

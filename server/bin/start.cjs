@@ -18,7 +18,8 @@ const AS_IT_IS = { level: 0, chunkSize: 4_000_000 }
 
 /**
  * Runs a bundle of dist/. Compiling it is half of the start, so the first run keeps the result. That is code, so it is kept in
- * the package, where only those can write who can also change the bundle. The Node of VS Code 1.100 has no such cache of its own.
+ * the package, where only those can write who can also change the bundle.
+ * Node's own `enableCompileCache` starts more slowly.
  * @param {string} bundle
  * @param {boolean} isTypical False for a run that compiles too little to be worth keeping.
  */

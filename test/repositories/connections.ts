@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict'
 import { basename, dirname } from 'node:path'
 import { distinctBy } from '../../server/src/base/distinct-by.ts'
-import { groupBy } from '../../server/src/base/group-by.ts'
 import { memoize } from '../../server/src/base/memoize.ts'
 import {
   type End,
@@ -63,7 +62,7 @@ const UNSUPPORTED_KIND = /\bkind: *(\w*UserDefinedNetwork|NetworkAttachmentDefin
 
 /** Compares each table in the folder `tables` that is named after a folder of manifests in `tests`. */
 export function compareConnections(checkout: Checkout, tables: string): ConnectionResults {
-  const manifests = groupBy(
+  const manifests = Map.groupBy(
     checkout.paths.filter(path => /^tests\/.*\.(ya?ml|json)$/.test(path)),
     path => path.split('/')[1],
   )

@@ -1,5 +1,4 @@
 import type { SourceText } from '../../server/src/api/text.ts'
-import { groupBy } from '../../server/src/base/group-by.ts'
 import { getRequestFiles } from '../../server/src/features/query/request-files.ts'
 import type { SourceDocument } from '../../server/src/objects/source-documents.ts'
 import type { RequestFiles } from '../../server/src/request/model/request-files.ts'
@@ -10,7 +9,7 @@ import { createSnapshot, type Snapshot } from '../../server/src/workspace/snapsh
 export const snapshotOf = (documents: readonly SourceDocument[]): Snapshot =>
   createSnapshot(
     Array.from(
-      groupBy(documents, ({ uri }) => uri),
+      Map.groupBy(documents, ({ uri }) => uri),
       ([uri, own]) => fileOfStream(uri, { documents: own.map(({ document }) => document) }),
     ),
   )

@@ -4,7 +4,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { groupBy } from '../../server/src/base/group-by.ts'
 import { capitalize } from '../../server/src/base/wording.ts'
 import { explain, openWorkspace } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
@@ -29,7 +28,7 @@ const findCode = (pattern: RegExp, folders = /./): string[] =>
   [...codeByPath].flatMap(([path, code]) => (folders.test(path) && pattern.test(code) ? [path] : []))
 
 test('no folder has more than 40 files', () => {
-  const filesByFolder = groupBy(productFiles, path => posix.dirname(path))
+  const filesByFolder = Map.groupBy(productFiles, path => posix.dirname(path))
   const crowded = [...filesByFolder].flatMap(([folder, files]) =>
     files.length > 40 ? [`${folder}: ${files.length}`] : [],
   )
@@ -47,7 +46,7 @@ test('no two exported functions have the same name', () => {
   const exported = [...codeByPath].flatMap(([path, code]) =>
     Array.from(code.matchAll(declaration), ([, ofFunction, ofConstant]) => ({ name: ofFunction ?? ofConstant, path })),
   )
-  const repeated = [...groupBy(exported, ({ name }) => name)]
+  const repeated = [...Map.groupBy(exported, ({ name }) => name)]
     .map(([name, places]) => ({ name, paths: [...new Set(places.map(({ path }) => path))] }))
     // VS Code calls `activate`, in the extension for Node and in that for the browser.
     .filter(({ name, paths }) => paths.length > 1 && name !== 'activate')

@@ -2,7 +2,6 @@ import { formatFileLine } from '../../../server/src/api/answer-notes.ts'
 import type { ChangedLine } from '../../../server/src/api/diff.ts'
 import { distinguishTargets, isTargetEvident } from '../../../server/src/api/target-names.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
-import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { notesHtml, renderPageHtml, type SentencePart, sentencePartHtml } from '../page/html.ts'
 
@@ -41,7 +40,7 @@ export function renderDiffPage(
     return [cause.length > 0 && `<p class="notes cause">${cause.join(' · ')}</p>`, ...lines.map(lineHtml)]
   }
   const sectionHtml = (sectionBlocks: readonly Block[], tag: 'h2' | 'h3') =>
-    [...groupBy(sectionBlocks, ({ titles }) => titles.map(escapeXml).join('<br>'))].flatMap(([heading, alike]) => [
+    [...Map.groupBy(sectionBlocks, ({ titles }) => titles.map(escapeXml).join('<br>'))].flatMap(([heading, alike]) => [
       heading && `<${tag}>${heading}</${tag}>`,
       ...alike.flatMap(blockHtml),
     ])

@@ -1,6 +1,5 @@
 import { formatBindingVia, formatNamespace, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
-import { groupBy } from '../../../server/src/base/group-by.ts'
 import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import type { MarkedPermission } from '../../../server/src/lsp/protocol.ts'
 import { linkHtml } from '../page/html.ts'
@@ -15,9 +14,9 @@ export function renderPermissionMatrix(permissions: readonly MarkedPermission[])
   const verbs = new Set(entries.map(({ verb }) => verb))
   const columns = [...new Set([...USUAL_VERBS.filter(verb => verbs.has(verb)), ...[...verbs].sort()])]
   const tableBodies = Array.from(
-    groupBy(entries, ({ permission }) => formatNamespace(permission.namespace)),
+    Map.groupBy(entries, ({ permission }) => formatNamespace(permission.namespace)),
     ([namespaceLabel, namespaceEntries]) => {
-      const rows = [...groupBy(namespaceEntries, titleOf)].sort(
+      const rows = [...Map.groupBy(namespaceEntries, titleOf)].sort(
         ([titleA, entriesA], [titleB, entriesB]) => rankOf(entriesA) - rankOf(entriesB) || titleA.localeCompare(titleB),
       )
       const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeXml(namespaceLabel)}</th></tr>`
@@ -90,7 +89,7 @@ function markHtml(use: Use, isDangerous: boolean): string {
 /** Explains the marks that the table has. */
 function legendHtml(entries: readonly Entry[]): string {
   const cells = [
-    ...groupBy(entries, entry => JSON.stringify([entry.permission.namespace, titleOf(entry), entry.verb])).values(),
+    ...Map.groupBy(entries, entry => JSON.stringify([entry.permission.namespace, titleOf(entry), entry.verb])).values(),
   ]
   const items = [false, true].flatMap(isDangerous => {
     const uses = new Set(cells.filter(([first]) => (first?.danger !== undefined) === isDangerous).map(findUse))

@@ -13,7 +13,6 @@ import {
 } from '../../../server/src/api/answer-notes.ts'
 import type { Holder, Holders } from '../../../server/src/api/permissions.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
-import { groupBy } from '../../../server/src/base/group-by.ts'
 import { capitalize } from '../../../server/src/base/wording.ts'
 import { formatGrantingRule } from '../../../server/src/kubernetes/rule-number.ts'
 import type { AllowResult, HoldersResult, Limited, PermissionsResult } from '../../../server/src/lsp/protocol.ts'
@@ -91,7 +90,7 @@ const holderNameHtml = (holder: Holder): string =>
   `<span class="notes">${escapeXml(holder.kind)}</span> ${escapeXml(formatHolderAddress(holder))}`
 
 function holdersHtml(holders: readonly Holder[]): string {
-  const rows = Array.from(groupBy(holders, holderNameHtml), ([nameHtml, subjectHolders]) => ({
+  const rows = Array.from(Map.groupBy(holders, holderNameHtml), ([nameHtml, subjectHolders]) => ({
     cells: [nameHtml, subjectHolders.map(grantHtml).join('<br>')],
   }))
   return tableHtml(['Who', 'Where'], rows, 'names')

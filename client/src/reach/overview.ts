@@ -1,6 +1,5 @@
 import { formatCommandUri } from '../../../server/src/base/command-uri.ts'
 import { escapeXml } from '../../../server/src/base/escape-xml.ts'
-import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { ReachElsewhere, ReachOverview, ReachOverviewRow, ReachPair } from '../../../server/src/lsp/protocol.ts'
 import { REVEAL, sentencePartHtml } from '../page/html.ts'
 
@@ -12,7 +11,7 @@ const FILTER_LABEL = 'Filter by workload, namespace or port'
 /** A filter, a list for each section, and the sentence about what is denied. */
 export function renderOverview({ sections, elsewhere = [], denied }: ReachOverview, uri: string): string {
   const lists = sections.map(({ title, rows, isFolded }) => {
-    const groups = groupBy(rows, ({ heading }) => heading)
+    const groups = Map.groupBy(rows, ({ heading }) => heading)
     const list = Array.from(groups, ([heading, members]) => renderGroup(heading, members, uri)).join('\n')
     return isFolded
       ? `<section><details><summary>${escapeXml(title)}</summary>${list}</details></section>`

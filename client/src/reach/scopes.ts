@@ -1,4 +1,3 @@
-import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
 
 /** The command that shows another scope, with the URI of the file and the scope. */
@@ -18,7 +17,7 @@ export function listDiagramScopeChoices({
   namespaces,
   workloads,
 }: WorkloadsResult): { label: string; scope: DiagramScope }[] {
-  const workloadsByName = groupBy(workloads, withoutKind)
+  const workloadsByName = Map.groupBy(workloads, withoutKind)
   return [
     { label: 'All workloads', scope: {} },
     ...namespaces.map(namespace => ({ label: `Namespace ${namespace}`, scope: { namespace } })),

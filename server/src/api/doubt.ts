@@ -1,6 +1,5 @@
 /** Why something cannot be judged. Answers, lists, expectations, diffs and the editor all take their words from here. */
 
-import { groupBy } from '../base/group-by.ts'
 import { capitalize, listAnd, PHRASES_LIMIT, shortenList } from '../base/wording.ts'
 
 export type DoubtReason =
@@ -111,7 +110,7 @@ const TAKES_LIST: readonly DoubtReason[] = ['unknown-value', 'outside-files', 'n
 export function formatDoubtSentences(doubts: readonly Doubt[]): string[] {
   const detailed = new Set(doubts.flatMap(({ why, about, message }) => ((about ?? message) ? why : [])))
   const telling = doubts.filter(({ why, about, message }) => (about ?? message) || !detailed.has(why))
-  const groups = groupBy(telling, ({ why, about, message }) =>
+  const groups = Map.groupBy(telling, ({ why, about, message }) =>
     JSON.stringify([why, message, TAKES_LIST.includes(why) || about]),
   )
   return Array.from(groups.values(), alike => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../base/group-by.ts'
 import { type AccessBinding, type AccessRole, isAccessBinding, isAccessRole } from './access.ts'
 import type { ManifestIndex } from './cluster.ts'
 import { readPodTexts } from './read-containers.ts'
@@ -20,7 +19,7 @@ const mountsToken = (workload: Workload, { accountsWithoutToken }: ManifestIndex
  * to.
  */
 function accountsWithRole({ access }: ManifestIndex): Set<string> {
-  const rolesByName = groupBy(access.filter(isAccessRole), ({ namespace, name }) => `${namespace}/${name}`)
+  const rolesByName = Map.groupBy(access.filter(isAccessRole), ({ namespace, name }) => `${namespace}/${name}`)
   const grantsRequests = ({ role, namespace }: AccessBinding) =>
     rolesByName.get(`${role.kind === 'Role' ? namespace : ''}/${role.name}`)?.some(allowsRequests) ?? true
   return new Set(

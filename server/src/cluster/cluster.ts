@@ -1,5 +1,4 @@
 import { flatMap } from '../base/flat-map.ts'
-import { groupBy } from '../base/group-by.ts'
 import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { applyToNamespace, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -263,7 +262,7 @@ function keepLastByName<T extends { kind: string; namespace: string; name: strin
 }
 
 function groupByNamespace<T extends { namespace: string }>(objects: readonly T[]): Map<string, T[]> {
-  return groupBy(objects, ({ namespace }) => namespace)
+  return Map.groupBy(objects, ({ namespace }) => namespace)
 }
 
 /** Indexes Namespaces by name. Labels from different files are merged. Within a file, the last definition wins. */

@@ -1,9 +1,8 @@
-import { groupBy } from '../base/group-by.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import type { Labels } from '../objects/selectors.ts'
 import type { Workload } from './workload.ts'
 
-const workloadsByName = memoizeByObject((workloads: readonly Workload[]) => groupBy(workloads, ({ name }) => name))
+const workloadsByName = memoizeByObject((workloads: readonly Workload[]) => Map.groupBy(workloads, ({ name }) => name))
 
 export const findNamedWorkload = (workloads: readonly Workload[], kind: string, name: string): Workload | undefined =>
   workloadsByName(workloads)

@@ -32,7 +32,7 @@ export const isControllerLabel = (key: string): boolean => CONTROLLER_LABELS.has
 /** Whether a Pod has the labels of a workload's template, and otherwise only those that controllers add. */
 export const hasTemplateLabels = (pod: Workload, { labels }: Workload): boolean =>
   [...labels].every(([key, value]) => pod.labels.get(key) === value) &&
-  [...pod.labels.keys()].every(key => labels.has(key) || CONTROLLER_LABELS.has(key))
+  pod.labels.keys().every(key => labels.has(key) || CONTROLLER_LABELS.has(key))
 
 /**
  * Returns the runtime labels of a workload's pods, or of the pod `podName`, including labels that controllers add.

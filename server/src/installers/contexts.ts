@@ -1,6 +1,5 @@
 /** Releases with different kubectl contexts are in different clusters. */
 
-import { groupBy } from '../base/group-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { InstalledRelease, InstallPlan } from './plan.ts'
 
@@ -10,7 +9,7 @@ import type { InstalledRelease, InstallPlan } from './plan.ts'
  */
 export function splitByContext(plan: InstallPlan): InstallPlan[] {
   const { name, alternatives = name, releases } = plan
-  const byContext = groupBy(releases, ({ context }) => context)
+  const byContext = Map.groupBy(releases, ({ context }) => context)
   if (byContext.size < 2) return [plan]
   if (byContext.size > INPUT_LIMITS.installers.variants) return [withUnknownClusters(plan)]
   const ofCurrent = byContext.get(undefined) ?? []

@@ -1,6 +1,5 @@
 /** Finds files, and records each answer, so that a result can be reused until one of the answers changes. */
 
-import { groupBy } from '../base/group-by.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { matchesGlob } from '../helm/functions/pattern.ts'
 import { spendSteps } from '../helm/model/failure.ts'
@@ -17,7 +16,7 @@ const indexFolders = memoizeByObject(({ files }: InstallerFiles) => {
   const paths = new Set(files.map(({ path }) => path))
   // The loop also visits the folders that it adds.
   for (const path of paths) if (folderOf(path) !== '') paths.add(folderOf(path))
-  return groupBy([...paths].sort(), folderOf)
+  return Map.groupBy([...paths].sort(), folderOf)
 })
 
 /** Each answer can be compared with ===, so lists are joined. */
@@ -34,7 +33,7 @@ type Answer<Q extends Question> = ReturnType<(typeof QUESTIONS)[Q]>
 export type Answers = Map<string, { question: Question; path: string; answer: Answer<Question> }>
 
 export const areAnswersCurrent = (answers: Answers, files: InstallerFiles): boolean =>
-  [...answers.values()].every(({ question, path, answer }) => QUESTIONS[question](files, path) === answer)
+  answers.values().every(({ question, path, answer }) => QUESTIONS[question](files, path) === answer)
 
 export class Lookup {
   readonly answers: Answers = new Map()

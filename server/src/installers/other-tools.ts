@@ -1,7 +1,6 @@
 /** Tools such as Skaffold and Tilt are not evaluated. If one of them sets values for a local chart, these are unknown. */
 
 import { folderOfPath, toTypedPath } from '../base/file-names.ts'
-import { groupBy } from '../base/group-by.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import type { ChartFile } from '../helm/model/types.ts'
 import { parseStream } from '../yaml/parse/stream.ts'
@@ -47,7 +46,7 @@ function toPlan(file: ChartFile, localReleases: readonly LocalRelease[]): Instal
   const [first] = localReleases
   if (!first) return undefined
   // Profiles and environments repeat a release with other values. Its copies must not conflict in one cluster.
-  const groups = [...groupBy(localReleases, ({ chart, name }) => JSON.stringify([chart, name])).values()]
+  const groups = [...Map.groupBy(localReleases, ({ chart, name }) => JSON.stringify([chart, name])).values()]
   const releases = groups.flatMap(copies => mergeCopies(copies, file) ?? [])
   if (releases.length === 0) return undefined
   const inputs = new Set(localReleases.flatMap(release => release.files.map(({ path }) => path)))

@@ -1,6 +1,5 @@
 /** Searches the text of pipelines and programs that are not evaluated. */
 
-import { groupBy } from '../base/group-by.ts'
 import type { ChartFile, Origin } from '../helm/model/types.ts'
 
 /** Keeps the offsets. */
@@ -19,7 +18,7 @@ const listReadVariables = (text: string): string[] =>
 export function describeWithDefinitions(texts: readonly string[], fileText: string): string {
   const names = new Set(texts.flatMap(listReadVariables))
   const lines = names.size > 0 ? splitLogicalLines(blankCommentLines(fileText)) : []
-  const mentions = groupBy(
+  const mentions = Map.groupBy(
     lines.flatMap(line => Array.from(new Set(line.match(/(?<!\$[{(]?)\b\w+/g)), word => ({ word, line }))),
     ({ word }) => word,
   )

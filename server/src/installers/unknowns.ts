@@ -1,6 +1,5 @@
 /** Creates and combines the unknowns of a plan. */
 
-import { groupBy } from '../base/group-by.ts'
 import type { RenderError } from '../helm/model/failure.ts'
 import type { ChartFile } from '../helm/model/types.ts'
 import type { Unknown } from './plan.ts'
@@ -10,7 +9,10 @@ const joinTexts = (same: readonly Unknown[]): string => [...new Set(same.map(({ 
 /** Merges the unknowns that read the same. A diff still sees each of their texts. */
 export const distinctUnknowns = (unknowns: readonly Unknown[]): Unknown[] =>
   [
-    ...groupBy(unknowns, ({ title, keys, affectsAllObjects }) => `${title}\n${keys}\n${affectsAllObjects}`).values(),
+    ...Map.groupBy(
+      unknowns,
+      ({ title, keys, affectsAllObjects }) => `${title}\n${keys}\n${affectsAllObjects}`,
+    ).values(),
   ].map(same => ({
     ...same[0],
     text: joinTexts(same),
@@ -19,7 +21,7 @@ export const distinctUnknowns = (unknowns: readonly Unknown[]): Unknown[] =>
 
 /** Gives one item for each source, with all keys that it reaches. */
 export const groupBySource = (uses: readonly Unknown[]): Unknown[] =>
-  [...groupBy(uses, ({ title }) => title)].map(([title, same]) => ({
+  [...Map.groupBy(uses, ({ title }) => title)].map(([title, same]) => ({
     ...same[0],
     title,
     text: joinTexts(same.toSorted((a, b) => (a.text < b.text ? -1 : 1))),

@@ -80,9 +80,7 @@ export const servedResourcesNamed = (plural: string, minor: Minor): readonly Api
 
 /** The built-in groups with resources in this minor version. */
 export const groupsServedAt = (minor: Minor): readonly string[] =>
-  [...builtIn.byGroup]
-    .filter(([, ofGroup]) => [...ofGroup.values()].some(r => isServedAt(r, minor)))
-    .map(([group]) => group)
+  [...builtIn.byGroup].filter(([, ofGroup]) => ofGroup.values().some(r => isServedAt(r, minor))).map(([group]) => group)
 
 /** The minor version that removed a built-in group; undefined if it still exists, and for other groups. */
 export function groupRemovedIn(group: string): Minor | undefined {

@@ -5,7 +5,6 @@
 
 import type { CheckOptions } from '../api/problem.ts'
 import { distinctBy } from '../base/distinct-by.ts'
-import { groupBy } from '../base/group-by.ts'
 import { memoizeByJson, memoizeByObject, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { mapTask, onceTask, runSync, type Task } from '../base/task.ts'
@@ -121,7 +120,7 @@ function* renderFile(snapshot: Snapshot, { uri, target, releaseOptions }: FileTo
 
 /** Indexes a target's resources by the documents that contribute values to them. */
 const resourcesByDocument = memoizeByObject(({ resources }: Target) =>
-  groupBy(
+  Map.groupBy(
     resources.flatMap(resource => {
       // Collect patches transitively, because the object that contains a patch can itself be patched.
       const written = new Set([resource.object])
@@ -389,7 +388,7 @@ function toBuiltObject(
  */
 function keepFirstRelease(builds: readonly BuiltObject[]): BuiltObject[] {
   const ofWholeReleases = builds.filter(({ release }) => !release?.isAlone)
-  const byName = groupBy(ofWholeReleases, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
+  const byName = Map.groupBy(ofWholeReleases, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
   const firstBuilds = [...byName.values()].flatMap(same => same.filter(({ release }) => release === same[0]?.release))
   const texts = new Set(firstBuilds.map(({ object }) => object.document.text))
   const ofTemplates = builds.filter(({ release, object }) => release?.isAlone && !texts.has(object.document.text))

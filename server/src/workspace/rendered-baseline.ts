@@ -5,7 +5,6 @@
 
 import type { CheckOptions } from '../api/problem.ts'
 import { isArchive } from '../base/file-names.ts'
-import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByJson, memoizeByObject } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
 import { listUnknownValues } from '../cluster/gap.ts'
@@ -59,7 +58,7 @@ const createRenderer = (snapshot: Snapshot) =>
       const target = chart ? runSync(chart.deploy(releaseOptions)) : built.find(candidate => candidate.path === path)
       // Without one of its values files, the chart prints other objects than it did.
       const resources = !target || listUnknownValues(target.gaps).length > 0 ? [] : target.resources
-      return groupBy(
+      return Map.groupBy(
         resources.map(({ object }) => object),
         identifyPrinted,
       )

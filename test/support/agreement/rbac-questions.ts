@@ -8,7 +8,6 @@ import {
 import { RBAC_KINDS } from '../../../server/src/analyzers/rbac/model/names.ts'
 import { readRbac } from '../../../server/src/analyzers/rbac/model/read.ts'
 import { distinctBy } from '../../../server/src/base/distinct-by.ts'
-import { groupBy } from '../../../server/src/base/group-by.ts'
 import { runSync } from '../../../server/src/base/task.ts'
 import { loadAllTargets } from '../../../server/src/features/query/targets.ts'
 import { appliedObjects } from '../../../server/src/workspace/targets/target.ts'
@@ -46,7 +45,7 @@ export function chooseQuestions({ snapshot, options }: OpenFolder, count: number
       .filter(isBindingModel)
       .map(binding => ({ kind: binding.kind, ...askAboutBinding(binding, models.filter(isRoleModel)) }))
   })
-  const chosen = [...groupBy(granted, ({ kind }) => kind).values()].flatMap(questions =>
+  const chosen = [...Map.groupBy(granted, ({ kind }) => kind).values()].flatMap(questions =>
     mergeQuestions(questions).slice(0, count),
   )
   return [...mergeQuestions(chosen), { request: ADMIN_REQUEST, subjects: granted.flatMap(({ subjects }) => subjects) }]
@@ -80,7 +79,7 @@ export function listGrantedRequests(rules: readonly Rule[]): string[] {
 /** Joins the subjects of the questions with the same request and namespace. */
 function mergeQuestions(questions: readonly Question[]): Question[] {
   const keyOf = ({ request, namespace }: Question) => `${request} ${namespace}`
-  const groups = groupBy(questions, keyOf)
+  const groups = Map.groupBy(questions, keyOf)
   return distinctBy(questions, keyOf).map(question => ({
     ...question,
     subjects: (groups.get(keyOf(question)) ?? []).flatMap(({ subjects }) => subjects),

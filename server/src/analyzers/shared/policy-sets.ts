@@ -4,7 +4,6 @@
  * the change may or may not have an effect.
  */
 
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { mapVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
@@ -63,7 +62,7 @@ function createSetIndex(policies: readonly KubernetesObject[], read: SetReader) 
   })
   const listItemsIn = memoize((kind: string | undefined) => {
     const setsOfKind = policies.filter(object => object.kind === kind).map(setOf)
-    const setsByScope = groupBy(setsOfKind, ({ scope }) => scope)
+    const setsByScope = Map.groupBy(setsOfKind, ({ scope }) => scope)
     return memoize(
       (scope: string) => new Set(setsByScope.get(scope)?.flatMap(set => set.listItems().map(({ value }) => value))),
     )

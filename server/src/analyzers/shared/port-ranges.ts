@@ -1,6 +1,5 @@
 import type { DiffPort } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { formatShortList, unquoted } from './quoting.ts'
 
 /** Joins adjacent ranges that different rules allow. */
@@ -34,7 +33,7 @@ export function formatPortRanges(ports: readonly DiffPort[]): string {
 /** A name that is listed for each protocol is still one port: "port http". */
 function formatNames(ports: readonly DiffPort[]): string[] {
   const named = ports.filter(port => 'name' in port)
-  return [...groupBy(named, ({ name }) => name)].flatMap(([name, uses]) =>
+  return [...Map.groupBy(named, ({ name }) => name)].flatMap(([name, uses]) =>
     uses.length === PROTOCOLS.length ? `port ${name}` : uses.map(({ protocol }) => `${protocol} ${name}`),
   )
 }

@@ -4,7 +4,6 @@
  */
 
 import type { Request } from '../../api/request.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { listAnd } from '../../base/wording.ts'
 import { findSimilarlyNamed } from '../../kubernetes/similar-name.ts'
 import { formatNamespacedName } from '../../objects/applied-to.ts'
@@ -62,7 +61,7 @@ export const listNameMistakeReasons = (names: readonly UnknownName[], countsAllS
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function formatUnknownNames(names: readonly UnknownName[], note = ''): string {
   const absences = Array.from(
-    groupBy(names, ({ formatScope }) => formatScope()),
+    Map.groupBy(names, ({ formatScope }) => formatScope()),
     ([scope, group]) =>
       `${listAnd(group.map(({ title }) => title))} ${group.length > 1 ? 'are' : 'is'} not in ${scope}`,
   )

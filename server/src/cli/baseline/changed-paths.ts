@@ -21,7 +21,7 @@ export function listOtherChangedPaths(versions: ReadVersions, isInSnapshots: (pa
 function listEditedPaths({ after, baseline, skippedFolders }: ReadVersions): string[] | undefined {
   const [root, ...otherInputs] = after.paths
   if (root === undefined || otherInputs.length > 0) return undefined
-  const isSkipped = (path: string) => [...skippedFolders.keys()].some(folder => isPathWithin(folder, path))
+  const isSkipped = (path: string) => skippedFolders.keys().some(folder => isPathWithin(folder, path))
   return baseline
     .listEditedFiles()
     ?.map(path => join(root, path))

@@ -1,5 +1,4 @@
 import type { Fix, FixRisk, Problem, Severity } from '../../api/problem.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { formatQuantity, listAnd } from '../../base/wording.ts'
 import type { ListedExpectation } from '../../features/check/expectations.ts'
 import { SEVERITIES } from '../../rules/severity.ts'
@@ -60,7 +59,7 @@ export function statusOfExpectation({ skipReason, problem }: ExpectationResult):
 /** Describes the skipped expectations in one sentence for each file and reason, at the first of them. */
 export function describeSkippedExpectations(expectations: readonly ExpectationResult[]) {
   const skipped = expectations.filter(({ skipReason }) => skipReason !== undefined)
-  return Array.from(groupBy(skipped, ({ uri, skipReason }) => `${uri} ${skipReason}`).values(), alike => {
+  return Array.from(Map.groupBy(skipped, ({ uri, skipReason }) => `${uri} ${skipReason}`).values(), alike => {
     const [{ uri, range, skipReason }] = alike as [ExpectationResult]
     return { uri, range, message: `Skipped ${formatQuantity(alike.length, 'expectation')} in ${uri}: ${skipReason}.` }
   })

@@ -1,6 +1,5 @@
 import type { Problem } from '../../api/problem.ts'
 import { escapeXml } from '../../base/escape-xml.ts'
-import { groupBy } from '../../base/group-by.ts'
 import {
   type CheckReport,
   describeAssumedSources,
@@ -29,7 +28,7 @@ export function formatJunitReport(
   }))
   const listed = new Set(ofExpectations.map(({ problem }) => problem))
   const ofProblems = problems.flatMap(problem => (listed.has(problem) ? [] : { uri: problem.uri, problem }))
-  const casesByFile = groupBy<TestCase, string>([...ofExpectations, ...ofProblems], ({ uri }) => uri)
+  const casesByFile = Map.groupBy<string, TestCase>([...ofExpectations, ...ofProblems], ({ uri }) => uri)
   const suites = Array.from(new Set([...files, ...casesByFile.keys()]), uri => ({
     uri,
     cases: casesByFile.get(uri) ?? [{ uri, name: 'no problems' }],

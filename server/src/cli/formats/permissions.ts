@@ -15,7 +15,6 @@ import {
 import type { AdminStep, Holder, Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { listAnd } from '../../base/wording.ts'
 import { formatGrantingRule } from '../../kubernetes/rule-number.ts'
@@ -65,7 +64,7 @@ export function formatHoldersText(
     where: formatLocation(holder, view.nameObject),
   })
   const tableOf = (listedHolders: Holder[]) => {
-    const bySubject = [...groupBy(listedHolders, formatHolderName).values()]
+    const bySubject = [...Map.groupBy(listedHolders, formatHolderName).values()]
     const rows = bySubject.flatMap(subjectHolders => subjectHolders.map(rowOf))
     return formatGrantTable(rows, paint)
   }

@@ -1,7 +1,6 @@
 /** Formats the summary of `--requests`. */
 import { withPeriod } from '../../api/answer-notes.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { formatCount, ITEMS_LIMIT, listFirstNames, listFirstTexts } from '../../base/wording.ts'
 import { flowKey } from '../../request/flow/flow.ts'
@@ -59,7 +58,7 @@ export function formatRefusedPeople(entries: readonly LogEntry[]): string[] {
 
 /** Formats a list with one item for each user, verb and resource, or connection. The most frequent come first. */
 function formatEventList(heading: string, judged: readonly JudgedEntry[]): string[] {
-  const items = Array.from(groupBy(judged, ({ entry }) => entry.requests.map(itemKey).join()).values(), item => {
+  const items = Array.from(Map.groupBy(judged, ({ entry }) => entry.requests.map(itemKey).join()).values(), item => {
     const entries = item.map(({ entry }) => entry)
     return { title: formatItemTitle(entries), count: sum(entries.map(({ count }) => count)), reason: item[0]?.reason }
   })

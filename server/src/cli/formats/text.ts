@@ -1,7 +1,6 @@
 import { formatConfiguredTargets, withoutDownloadCache } from '../../api/answer-notes.ts'
 import type { Problem, RelatedPlace } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { SEVERITIES } from '../../rules/severity.ts'
@@ -55,7 +54,7 @@ export function formatProblemBlocks(
 ): string {
   const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
   const isConfidentialLine = createConfidentialLineTest(texts)
-  const groups = groupBy(problems, ({ severity, rule, message }) => `${severity} ${rule} ${message}`)
+  const groups = Map.groupBy(problems, ({ severity, rule, message }) => `${severity} ${rule} ${message}`)
   const repeatsByFirst = new Map(Array.from(groups.values(), group => [group[0], group.length - 1]))
   return problems
     .flatMap(problem => {

@@ -3,7 +3,6 @@
 import { formatFileLine, formatTargetLines, withPeriod } from '../../api/answer-notes.ts'
 import type { Range } from '../../api/text.ts'
 import type { PermissionUsage, Pruning, Usage } from '../../api/usage.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { formatQuantity } from '../../base/wording.ts'
 import { createColumn } from '../../output/columns.ts'
@@ -30,7 +29,7 @@ const formatPlace = ({ uri, range }: { uri: string; range: Range }, { nameObject
 export function formatUsageText(usage: Usage, view: View): string {
   const paint = createPaint(view.color)
   const hasUnused = usage.permissions.some(({ status }) => status === 'unused')
-  const roles = Array.from(groupBy(usage.permissions, ({ role }) => role))
+  const roles = Array.from(Map.groupBy(usage.permissions, ({ role }) => role))
   const lines = [
     paint.bold(toPrintableLine(formatUsageHeading(usage))),
     ...roles.flatMap(([role, permissions]) => [paint.bold(toPrintableLine(role)), ...formatRole(permissions, view)]),

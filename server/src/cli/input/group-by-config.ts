@@ -1,7 +1,6 @@
 /** Assigns each input and target to the .whichrule.yaml that applies to it. */
 
 import { resolve } from 'node:path'
-import { groupBy } from '../../base/group-by.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import type { InputFile } from './find-files.ts'
@@ -24,7 +23,7 @@ export function groupByConfig(
   context: ReadContext,
 ): InputsByConfig {
   const { cwd } = context.terminal
-  const targets = groupBy(targetFiles, ({ definition }) => configOfTarget(definition, context))
+  const targets = Map.groupBy(targetFiles, ({ definition }) => configOfTarget(definition, context))
   const targetConfigByPath = new Map<string, ConfigFile | undefined>()
   for (const [config, configTargets] of targets) {
     for (const uri of configTargets.flatMap(({ manifests }) => manifests))
@@ -34,9 +33,9 @@ export function groupByConfig(
     targetConfigByPath.has(path) ? targetConfigByPath.get(path) : context.configOf({ path: path || undefined })
   return {
     targets,
-    wanted: groupBy(inputs.wanted, configOfFile),
-    read: groupBy(inputs.read, configOfFile),
-    skipped: groupBy(inputs.skipped, ({ uri }) => configOfFile({ path: resolve(cwd, uri) })),
+    wanted: Map.groupBy(inputs.wanted, configOfFile),
+    read: Map.groupBy(inputs.read, configOfFile),
+    skipped: Map.groupBy(inputs.skipped, ({ uri }) => configOfFile({ path: resolve(cwd, uri) })),
   }
 }
 

@@ -3,7 +3,6 @@
 import { resolve } from 'node:path'
 import type { SourceText } from '../../api/text.ts'
 import { CHART_FILE, chartFoldersAround } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import { isFileAt } from '../../node/files/walk.ts'
@@ -38,7 +37,7 @@ export function createInputBudget({ tree, cwd }: Pick<Terminal, 'tree' | 'cwd'>)
       return undefined
     },
     findOverMemory(files) {
-      const groups = groupBy(files, ({ uri }) => (isInChart(uri) ? uri : '')).values()
+      const groups = Map.groupBy(files, ({ uri }) => (isInChart(uri) ? uri : '')).values()
       return new Map([...groups].flatMap(group => [...findSourcesOverMemory(group)]))
     },
   }

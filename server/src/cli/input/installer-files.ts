@@ -9,7 +9,6 @@ import {
   isTerraformFile,
   isUnrelatedProgram,
 } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import type { ConfigFile } from '../../node/files/configuration.ts'
@@ -69,7 +68,7 @@ export function withInstallerFiles(
   { configOf, terminal }: { configOf(file: { path: string }): ConfigFile | undefined; terminal: Terminal },
 ): readonly FileGroup[] {
   if (files.length === 0) return groups
-  const byGroup = groupBy(files, ({ uri }) => {
+  const byGroup = Map.groupBy(files, ({ uri }) => {
     const config = configOf({ path: resolve(terminal.cwd, uri) })
     return groups.find(group => group.config === config)
   })

@@ -2,7 +2,6 @@
 
 import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { isJsonnetFile } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { compileIgnoreList } from '../../config/ignore.ts'
 import { isPathWithin, realPathOf } from '../../node/files/boundary.ts'
 import { type ConfigFile, withForwardSlashes } from '../../node/files/configuration.ts'
@@ -64,7 +63,7 @@ export async function readPathInputs(
 
   const folders = paths.map(path => resolve(terminal.cwd, path)).filter(path => !isFileAt(terminal.tree, path))
   const listedPaths = new Set(listedFiles.map(({ path }) => path))
-  const builds = await readBuilds(groupBy(read, configOf), {
+  const builds = await readBuilds(Map.groupBy(read, configOf), {
     folders,
     listedPaths,
     otherPaths,
@@ -104,7 +103,7 @@ async function readBuilds(
   const builds: Inputs['builds'] = new Map()
   const checkedUris = new Set<string>()
   for (const [config, files] of groups) {
-    const byPlace = groupBy(files, ({ path = '' }) => (isInFolders(path, search.folders) ? 'found' : 'named'))
+    const byPlace = Map.groupBy(files, ({ path = '' }) => (isInFolders(path, search.folders) ? 'found' : 'named'))
     const ofFolders = await readBuildFiles(byPlace.get('found') ?? [], search)
     const ofFiles = await readBuildFiles(byPlace.get('named') ?? [], search)
     const read = ofFolders.read.filter(({ uri }) => !checkedUris.has(uri) && checkedUris.add(uri))

@@ -1,6 +1,5 @@
 /** Finds the labels that namespaces get from commands, and from manifests that no build has, such as a here-document. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { once } from '../../base/memoize.ts'
 import type { NamedText } from '../search-scope.ts'
 import { readNestedLines, searchText, type TextMatch, withoutLineComments } from './search.ts'
@@ -136,7 +135,7 @@ function readVariables(file: NamedText): Map<string, { words: string[] }[]> {
     name: matched.replace(/^for |(?: in |[ :?=]+)$/g, ''),
     words: splitWords(readCommandLine(after).split(';')[0] ?? ''),
   }))
-  return groupBy(assignments, ({ name }) => name)
+  return Map.groupBy(assignments, ({ name }) => name)
 }
 
 function resolveWord(word: string, getVariables: () => ReturnType<typeof readVariables>): Words {

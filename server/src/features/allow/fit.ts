@@ -10,7 +10,6 @@ import {
   objectsOfEdit,
 } from '../../analyzers/contract/candidate-edit.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
@@ -79,7 +78,7 @@ function* listBrokenRules(snapshot: Snapshot, uris: readonly string[], options: 
   const problems = (yield* mapTask(documents, ({ uri, document }) =>
     checkDocumentTask(uri, document, { ...options, snapshot }),
   )).flat()
-  return groupBy(
+  return Map.groupBy(
     problems.filter(({ severity }) => severity === 'error' || severity === 'warning'),
     ({ rule }) => rule,
   )

@@ -57,7 +57,7 @@ export function* explainRefusedTexts(
   { snapshot, findDependents }: RefusalContext,
   editedWithSource: readonly string[] = [],
 ): Task<string | undefined> {
-  const generated = [...texts.keys()].find(uri => isGeneratedFile(uri, snapshot) && !editedWithSource.includes(uri))
+  const generated = texts.keys().find(uri => isGeneratedFile(uri, snapshot) && !editedWithSource.includes(uri))
   if (generated !== undefined)
     return describeRefusal(
       generated,

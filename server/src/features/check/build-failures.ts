@@ -4,7 +4,6 @@ import type { Finding } from '../../analyzers/contract/finding.ts'
 import { titleOfTarget } from '../../api/target-names.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { isKustomization } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { type Gap, mistakeOf } from '../../cluster/gap.ts'
@@ -43,7 +42,7 @@ export function* findBuildFailureFindings(
 }
 
 const indexGapsByFile = memoizeByObject(({ built }: Targets) =>
-  groupBy(
+  Map.groupBy(
     built.flatMap(({ path: targetPath, gaps }) =>
       gaps.flatMap(gap => {
         const source = locateFailure(gap)

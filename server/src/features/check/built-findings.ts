@@ -7,7 +7,6 @@ import { resolveServerSettings } from '../../analyzers/contract/context.ts'
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { joinShortList } from '../../analyzers/shared/quoting.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { applyConfiguredSeverity } from '../../rules/severity.ts'
@@ -58,7 +57,7 @@ export function* checkBuiltObjects(
 ): Task<SourceFinding[]> {
   // A chart's file can also be applied as a plain manifest. Rendered findings have different locations, so the two kinds
   // of build cannot be compared here. `mergeRenderedFindings` merges them later.
-  const buildsByObject = groupBy(
+  const buildsByObject = Map.groupBy(
     builtObjects,
     ({ object }) => `${object.uri} ${object.index} ${object.path} ${Boolean(object.rendered)}`,
   )
@@ -169,7 +168,7 @@ function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settin
   if (!sourcePolicy || readObjectName(sourcePolicy.object).name === readObjectName(build.object).name) return reports
   const { lookUp, snapshot } = settings
   const sourceReports = checkPolicy(sourcePolicy, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
-  const byPlace = groupBy(sourceReports, identifyFindingPlace)
+  const byPlace = Map.groupBy(sourceReports, identifyFindingPlace)
   return reports.map(report => {
     const isPatched = findWrittenPlace(build.object, report.finding.at).object !== build.object
     const sourceReport = isPatched ? undefined : byPlace.get(identifyFindingPlace(report))?.shift()
@@ -241,28 +240,28 @@ function mergeOverlayFindings(
 ): SourceFinding[] {
   const overlayNames = [...new Set(builds.map(({ overlay }) => snapshot.nameOf(overlay ?? '')))]
   const formatNames = (affectedOverlays: readonly string[]) => joinShortList(affectedOverlays, 'and', name => name)
-  return [...groupBy(reports, report => `${identifyFindingPlace(report)} ${report.finding.severity}`).values()].flatMap(
-    sameReports => {
-      const reportsByBuild = [...groupBy(sameReports, ({ build }) => build).values()]
-      const affectedOverlays = [...new Set(sameReports.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
-      const others = overlayNames.filter(name => !affectedOverlays.includes(name))
-      const note = others.length > 0 ? ` In ${formatNames(affectedOverlays)}, but not in ${formatNames(others)}.` : ''
-      const hasUnknownChange = sameReports.every(({ build }) => build.object.changedBy !== undefined)
-      return (reportsByBuild[0] ?? []).map(({ build, ...report }, i) => {
-        const isCommon = (fix: FixPlan) =>
-          reportsByBuild.every(others =>
-            others[i]?.finding.fixes?.some(otherFix => JSON.stringify(otherFix) === JSON.stringify(fix)),
-          )
-        const { message, fixes } = report.finding
-        const finding = {
-          ...report.finding,
-          message: message + note,
-          fixes: reportsByBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
-        }
-        return { ...report, finding: hasUnknownChange ? withUnknownChange(finding) : finding }
-      })
-    },
-  )
+  return [
+    ...Map.groupBy(reports, report => `${identifyFindingPlace(report)} ${report.finding.severity}`).values(),
+  ].flatMap(sameReports => {
+    const reportsByBuild = [...Map.groupBy(sameReports, ({ build }) => build).values()]
+    const affectedOverlays = [...new Set(sameReports.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
+    const others = overlayNames.filter(name => !affectedOverlays.includes(name))
+    const note = others.length > 0 ? ` In ${formatNames(affectedOverlays)}, but not in ${formatNames(others)}.` : ''
+    const hasUnknownChange = sameReports.every(({ build }) => build.object.changedBy !== undefined)
+    return (reportsByBuild[0] ?? []).map(({ build, ...report }, i) => {
+      const isCommon = (fix: FixPlan) =>
+        reportsByBuild.every(others =>
+          others[i]?.finding.fixes?.some(otherFix => JSON.stringify(otherFix) === JSON.stringify(fix)),
+        )
+      const { message, fixes } = report.finding
+      const finding = {
+        ...report.finding,
+        message: message + note,
+        fixes: reportsByBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
+      }
+      return { ...report, finding: hasUnknownChange ? withUnknownChange(finding) : finding }
+    })
+  })
 }
 
 /**

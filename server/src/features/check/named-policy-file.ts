@@ -54,7 +54,7 @@ export function namedPolicyFindings(
 
 /** Searches the file texts for the flag. This cheap check avoids parsing all files just because one file is empty. */
 const mentionsPolicyFlag = ({ files }: Snapshot): boolean =>
-  [...files.values()].some(file => isManifestFileName(file.path) && file.text().includes('audit-policy-file'))
+  files.values().some(file => isManifestFileName(file.path) && file.text().includes('audit-policy-file'))
 
 /**
  * Checks for bare "rules" without a kind, or a ConfigMap without data. Neither is useful as a manifest, so the file was

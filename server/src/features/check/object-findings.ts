@@ -4,7 +4,6 @@ import type { DeployedObjects } from '../../analyzers/contract/deployed-objects.
 import type { Finding } from '../../analyzers/contract/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { type Chart, readChartObject } from '../../cluster/chart.ts'
 import { formatMinors, listMinors, type Minor, resolveVersionRange } from '../../kubernetes/version.ts'
@@ -100,7 +99,7 @@ export function checkPolicy(
  */
 function checkEachVersion(minors: readonly Minor[], check: (version: Minor) => Finding[]) {
   const versionedFindings = minors.flatMap(version => check(version).map(finding => ({ version, finding })))
-  const groups = groupBy(versionedFindings, ({ finding: { rule, at, apiServer, message } }) =>
+  const groups = Map.groupBy(versionedFindings, ({ finding: { rule, at, apiServer, message } }) =>
     JSON.stringify([rule, at, apiServer?.path, message]),
   )
   return [...groups.values()].flatMap(sameFindings => {

@@ -3,7 +3,6 @@
 import type { NotCompared } from '../../api/diff.ts'
 import { formatDoubtedSource } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { readWorkloadAccount } from '../../cluster/account-use.ts'
 import type { GapInput } from '../../cluster/gap.ts'
@@ -82,7 +81,9 @@ function findEffect(resource: InstalledDeclaration, snapshot: Snapshot): Effect 
 
 /** Ignores a block that was only renamed or moved, and a new call of its module that also disables it. */
 function findChanged(version: Version, effects: Versions<readonly Effect[]>): InstalledDeclaration[] {
-  const byCall = mapVersions(side => groupBy(effects[side], ({ resource }) => `${resource.plan} ${resource.address}`))
+  const byCall = mapVersions(side =>
+    Map.groupBy(effects[side], ({ resource }) => `${resource.plan} ${resource.address}`),
+  )
   const otherSignatures = new Set(effects[otherVersion(version)].map(({ signature }) => signature))
   const listInputs = (instances: readonly Effect[]) =>
     distinctBy(instances, ({ inputs }) => JSON.stringify(inputs)).flatMap(({ inputs }) => inputs)

@@ -14,7 +14,7 @@ export function followMovedTargets(
   definitions: readonly TargetDefinition[] | undefined,
   ownDefinitions: readonly TargetDefinition[],
 ): Snapshot {
-  const exists = (uri: string) => [...snapshot.files.values()].some(({ path }) => isInsideFolder(path, folderPath(uri)))
+  const exists = (uri: string) => snapshot.files.values().some(({ path }) => isInsideFolder(path, folderPath(uri)))
   const followed = definitions?.map(definition => {
     const ownDefinition = ownDefinitions.find(({ name }) => name === definition.name)
     const hasMoved =

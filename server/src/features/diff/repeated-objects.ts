@@ -4,7 +4,6 @@
  */
 
 import type { OmissionDraft } from '../../analyzers/contract/diff.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { ObjectChanges } from '../../objects/changes.ts'
 import { formatKindAndName, type Versions } from '../../objects/changes.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
@@ -50,7 +49,7 @@ function groupCopies(targets: readonly Target[], snapshot: Snapshot) {
     .flatMap(appliedObjects)
     .filter(object => object.kind !== 'Namespace' && isFinalObject(object) && isReadByAnswers(object, snapshot))
     .filter(object => readObjectName(object).name !== '')
-  return groupBy(objects, object => object.memo(formatKindAndName))
+  return Map.groupBy(objects, object => object.memo(formatKindAndName))
 }
 
 const differFromEachOther = ([first, ...others]: readonly KubernetesObject[]): boolean =>

@@ -6,7 +6,6 @@
 import type { OmissionDraft } from '../../analyzers/contract/diff.ts'
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import type { Doubt } from '../../api/doubt.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { mapVersions, type ObjectChanges, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { hasUnknownGitOpsKind } from '../../workspace/files/deployers.ts'
@@ -52,7 +51,7 @@ const specOf = ({ root }: KubernetesObject): unknown => nodeToValue(nodeAt(root,
 
 function findChangedUnknownFields(values: Versions<unknown>, known: KnownFields): string[] {
   const { before, after } = mapVersions(version =>
-    groupBy(listUnknownFields(values[version], known), ({ path }) => path),
+    Map.groupBy(listUnknownFields(values[version], known), ({ path }) => path),
   )
   return [...new Set([...after.keys(), ...before.keys()])].filter(
     path => JSON.stringify(before.get(path)) !== JSON.stringify(after.get(path)),

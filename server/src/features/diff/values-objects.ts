@@ -2,7 +2,6 @@
 
 import type { NotCompared } from '../../api/diff.ts'
 import { isManifestFileName } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Version } from '../../objects/changes.ts'
@@ -42,7 +41,7 @@ export function listChangedValuesObjects(
   const uses = listValuesReaders(snapshots.after).flatMap(release =>
     listValuesSources(release).map(title => ({ title, release })),
   )
-  const usesByTitle = groupBy(uses, ({ title }) => title)
+  const usesByTitle = Map.groupBy(uses, ({ title }) => title)
   const findReader = (object: KubernetesObject, version: Version) =>
     usesByTitle
       .get(formatKindAndName(object))

@@ -10,7 +10,6 @@ import { createGrantTest, splitGrantedRules } from '../../analyzers/rbac/analysi
 import { addToMarkers, formatMarker, scoreMarkerCloseness } from '../../analyzers/rbac/analysis/markers/write.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
@@ -33,7 +32,7 @@ import {
  */
 function planMarkers(rules: readonly GrantedRule[], { markers }: Pick<GeneratedRole, 'markers'>) {
   const isMarked = createGrantTest(rulesOfMarkers(markers))
-  const perFile = groupBy(markers, ({ file }) => file)
+  const perFile = Map.groupBy(markers, ({ file }) => file)
   const countIn = ({ file }: LocatedMarker) => perFile.get(file)?.length ?? 0
   return joinGrantedRules(splitGrantedRules(rules).filter(permission => !isMarked(permission))).flatMap(rule => {
     const [neighbor] = markers

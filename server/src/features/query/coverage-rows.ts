@@ -1,5 +1,4 @@
 import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { formatIndexRanges } from '../../base/wording.ts'
 
 /** Formats 0-based rule indexes as a phrase such as "template values in rules 2 to 4". */
@@ -19,7 +18,7 @@ interface CoverageTableRow extends Recording {
 /** The rows of the table, by their heading. */
 export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
   Array.from(
-    groupBy([...operations, ...exceptions].map(asLogged), ({ group }) => group),
+    Map.groupBy([...operations, ...exceptions].map(asLogged), ({ group }) => group),
     ([group, requests]) => [group, coverageRows(requests)],
   )
 
@@ -30,7 +29,7 @@ export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string
 export function formatCoveragePhrase(coverage: Coverage): string | undefined {
   if (coverage.templatedRules || coverage.hasUnlistedExceptions) return undefined
   const { operations, exceptions } = coverage
-  const requestsByOperation = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
+  const requestsByOperation = [...Map.groupBy([...operations, ...exceptions], ({ id }) => id).values()]
   const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
   const fully = requestsByOperation.filter(requests => requests.every(isLogged)).length
   const partly = requestsByOperation.filter(requests => requests.some(isLogged)).length - fully
@@ -43,8 +42,8 @@ const asLogged = (request: RecordedRequest): RecordedRequest =>
 
 /** Creates one row per operation, or several if its requests differ in level or matching rule. */
 const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
-  [...groupBy(requests, ({ title }) => title)].flatMap(([title, sameTitle]) => {
-    const ways = [...groupBy(sameTitle, ({ level, rule }) => `${level} ${rule}`).values()]
+  [...Map.groupBy(requests, ({ title }) => title)].flatMap(([title, sameTitle]) => {
+    const ways = [...Map.groupBy(sameTitle, ({ level, rule }) => `${level} ${rule}`).values()]
     return ways.flatMap((same, i) => {
       const [first] = same
       const requests = same.map(({ request, contains }) => `${request}: logs ${contains}`)

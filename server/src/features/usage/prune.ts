@@ -6,7 +6,6 @@ import { isUnused } from '../../analyzers/rbac/permissions/usage/prune-changes.t
 import { formatPermissions, formatSubjectName } from '../../analyzers/shared/granted-rule.ts'
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { UsageOptions } from '../../api/usage.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { withoutPeriod } from '../../base/wording.ts'
 import { createDependentsFinder, type FindDependents } from '../../workspace/dependents/dependents.ts'
@@ -32,7 +31,10 @@ interface PruneContext {
 
 export function* pruneRoles(given: Omit<PruneContext, 'findDependents'>): Task<RoleEdit[]> {
   const context = { ...given, findDependents: createDependentsFinder(given.snapshot) }
-  const bySource = groupBy(given.row.value, ({ role: { object } }) => `${object.uri} ${object.index} ${object.path}`)
+  const bySource = Map.groupBy(
+    given.row.value,
+    ({ role: { object } }) => `${object.uri} ${object.index} ${object.path}`,
+  )
   const proposed = yield* mapTask([...bySource.values()], copies =>
     mapTask(
       copies.filter(({ permissions, isAsked }) => isAsked && permissions.some(isUnused)),

@@ -3,7 +3,6 @@
 import type { RareTask } from '../../analyzers/rbac/permissions/usage/hidden-uses.ts'
 import { readScheduledResource } from '../../analyzers/rbac/permissions/usage/hidden-uses.ts'
 import { isManifestFileName } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { readWorkloadAccount } from '../../cluster/account-use.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -46,7 +45,7 @@ export function listPossibleWorkloads(
   const ofTargets = (list: readonly Target[]) =>
     listWorkloads(list.flatMap(({ resources }) => resources.map(({ object }) => object)))
   const rendered = ofTargets(targets)
-  const countByFile = groupBy(rendered, ({ object }) => object.uri)
+  const countByFile = Map.groupBy(rendered, ({ object }) => object.uri)
   // A hook for upgrades, or one that a value turns on, is only in the text of its template.
   const unrendered = listReleases(targets)
     .flatMap(({ chart }) => chart.files)

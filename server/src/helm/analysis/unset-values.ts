@@ -3,7 +3,6 @@
  * dependency if it reads one of their values.
  */
 
-import { groupBy } from '../../base/group-by.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { LoadedChart } from '../load/load.ts'
 import { readListValue } from '../load/metadata.ts'
@@ -70,10 +69,10 @@ export function traceUnsetValues(chart: LoadedChart, release: Release): (templat
   }
   // A helper of a missing library can add values with `set` or `merge`, which a later template then reads.
   const lacksLibrary = plan.instances.some(instance => listMissingDependencies(instance).length > 0)
-  if (lacksLibrary && [...readsByText.values()].some(({ error }) => error?.kind === 'dependency'))
+  if (lacksLibrary && readsByText.values().some(({ error }) => error?.kind === 'dependency'))
     for (const reads of readsByText.values())
       reads.hasUnknownOutput ||= reads.error !== undefined && reads.endsAtAbsentValue === true
-  const required = groupBy(
+  const required = Map.groupBy(
     [...readsByText.values()].flatMap(reads => [...reads.required]),
     ({ key }) => key,
   )

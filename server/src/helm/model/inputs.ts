@@ -1,6 +1,5 @@
 /** Records what one run of a template reads from its scope, and tells whether another scope has the same there. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { copyItem, isUnreadCopy } from './copy.ts'
 import { attemptWithBudget, RenderError, spendSteps } from './failure.ts'
 import { type Dict, type Item, isDict, isList, type List, NIL_LIST, type Value } from './value.ts'
@@ -113,7 +112,7 @@ export class InputRecorder {
     for (const dict of dicts) this.readEntries(dict)
     const entries = dicts.flatMap(dict => [...dict])
     this.budget.steps -= entries.length
-    for (const namesakes of groupBy(entries, ([key]) => key).values()) {
+    for (const namesakes of Map.groupBy(entries, ([key]) => key).values()) {
       const inner = new Set(namesakes.length > 1 ? namesakes.map(([, { value }]) => value).filter(isDict) : [])
       if (inner.size > 1) for (const dict of inner) this.readContent(dict)
     }

@@ -2,7 +2,6 @@
 
 import { chartNameOfArchive } from '../../base/archive-names.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByJson } from '../../base/memoize.ts'
 import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
@@ -49,7 +48,7 @@ function findFork(a: ReadRelease, b: ReadRelease): Split | undefined {
 
 function findSplit(reads: readonly ReadRelease[]): Split | undefined {
   const installs = reads.filter(read => !read.reusesValues)
-  for (const [first, ...others] of groupBy(installs, read => `${read.name} ${identifyChart(read)}`).values())
+  for (const [first, ...others] of Map.groupBy(installs, read => `${read.name} ${identifyChart(read)}`).values())
     for (const later of others) {
       const fork = first && describeRelease(first.release) !== describeRelease(later.release) && findFork(first, later)
       if (fork) return fork
@@ -81,7 +80,7 @@ function adjust(base: ReadRelease, next: ReadRelease): ReadRelease {
 function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
   const ofAll = listSharedBranches(reads)
   return [
-    ...groupBy(
+    ...Map.groupBy(
       reads,
       read => `${read.release.context} ${read.name} ${read.namespace} ${read.name ? '' : identifyChart(read)}`,
     ).values(),
@@ -142,7 +141,7 @@ function splitByEnvironment(
   reads: readonly ReadRelease[],
 ): { part: readonly ReadRelease[]; added: Variant['labels'] }[] {
   const placed = reads.filter(({ call, release }) => call.condition !== undefined && release.namespace)
-  const groups = [...groupBy(placed, identifyInEnvironment).values()].filter(group =>
+  const groups = [...Map.groupBy(placed, identifyInEnvironment).values()].filter(group =>
     group.some(({ namespace }) => namespace !== group[0]?.namespace),
   )
   const namespaces = new Set(groups.flat().map(({ namespace }) => namespace))
@@ -203,7 +202,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
   }
   visit({}, [])
   return [
-    ...groupBy(
+    ...Map.groupBy(
       variants.filter(variant => !repeatsCaller(variant, variants)),
       ({ releases, run }) => `${run.createsCluster} ${run.unread.length} ${releases.map(describeRelease)}`,
     ).values(),
@@ -212,7 +211,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
 
 /** A diff pairs the texts of two versions by their titles. */
 const joinByTitle = (parts: readonly Unknown[]): Unknown[] =>
-  [...groupBy(parts, ({ title }) => title)].map(([title, same]) => ({
+  [...Map.groupBy(parts, ({ title }) => title)].map(([title, same]) => ({
     ...same[0],
     title,
     text: [...new Set(same.map(({ text }) => text))].join('\n'),
@@ -230,7 +229,7 @@ function isShownByReleases(word: string, releases: readonly InstalledRelease[]):
 }
 
 function toPlans(job: Job, variants: readonly Variant[], file: ChartFile): InstallPlan[] {
-  const fileCounts = groupBy(
+  const fileCounts = Map.groupBy(
     variants.flatMap(({ releases }) => releases),
     release => release.editableFile,
   )

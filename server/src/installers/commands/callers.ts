@@ -8,7 +8,6 @@ import {
   mayHaveShebang,
   toTypedPath,
 } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { HELM_IN_YAML } from './yaml-code.ts'
@@ -71,7 +70,7 @@ export function describeCall(parts: readonly ChartFile[], script: ChartFile): st
   const statements = parts.flatMap(part => splitStatements(part.text())).filter(text => !/^\s*#/.test(text))
   const relevant = new Set(statements.filter(text => mentionsScript(text, script)))
   if (relevant.size === 0) return ''
-  const assignments = groupBy(
+  const assignments = Map.groupBy(
     [...statements, ...statements.flatMap(listFlowEntries)],
     text => /^[\s-]*(?:export |set |\$(?:env:)?)?["']?(\w+)["']? *[:?+]?[:=]/i.exec(text)?.[1],
   )

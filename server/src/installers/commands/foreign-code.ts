@@ -4,7 +4,6 @@
  */
 
 import { fileNameOfPath, toTypedPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
@@ -56,7 +55,7 @@ const SHARES_ENVIRONMENT = /\.(?:ps1|cmd|bat)\b/
 /** Creates the function that replaces the expressions in some code of `text`. */
 function createExpander(text: string, scope: Scope) {
   const { symbols } = scope
-  const assignments = groupBy(text.match(ASSIGNED_NAME) ?? [], name => name.toLowerCase())
+  const assignments = Map.groupBy(text.match(ASSIGNED_NAME) ?? [], name => name.toLowerCase())
   const countAssignments = (name: string) => assignments.get(name.toLowerCase())?.length ?? 0
   const defaultOf = memoize((name: string) => (countAssignments(name) > 1 ? undefined : findDefault(name, text)))
   let count = 0

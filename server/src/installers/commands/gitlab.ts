@@ -1,7 +1,6 @@
 /** Reads the jobs of a GitLab pipeline. */
 
 import { fileNameOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
@@ -198,7 +197,7 @@ export function listGitLabJobs(file: ChartFile, { files }: Paths): Job[] {
   if (listIncludedPaths(files).has(file.path)) return []
   const roots = listPipelineFiles(file, files).map(part => ({ ...part, node: parseJobFile(part.file).root }))
   const definitions = roots.flatMap(root => listJobEntries(root.node).map(([name, node]) => ({ ...root, name, node })))
-  return [...groupBy(definitions, ({ name }) => name)]
+  return [...Map.groupBy(definitions, ({ name }) => name)]
     .filter(([name]) => !KEYWORDS.test(name))
     .flatMap(([name, layers]) => listVersions(name, layers, roots, file))
 }

@@ -44,7 +44,7 @@ function createSafeSuffixes({ rows, isLabel }: Matrix, name: string, { budget }:
   budget.spend((rows.length * names.length) / 64)
   const candidates = names.flatMap(otherName => {
     const pairs = pairValues(rows, name, otherName)
-    return pairs && ![...pairs.values()].every(isBoolean) ? { pairs, isShown: isLabel(otherName) } : []
+    return pairs && !pairs.values().every(isBoolean) ? { pairs, isShown: isLabel(otherName) } : []
   })
   const best = candidates.find(({ isShown }) => isShown) ?? candidates[0]
   return value => {

@@ -1,6 +1,5 @@
 /** Reads the "scripts" of a package.json. npm runs each in a shell, in the file's folder. */
 
-import { groupBy } from '../../base/group-by.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { childAt, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
@@ -29,7 +28,7 @@ export function listNpmJobs(file: ChartFile): Job[] {
   const { root, offset } = parseJobFile(file)
   const scripts = listJobEntries(childAt(root, 'scripts'))
   // A diff pairs plans by name, so a number must not depend on the order of the scripts.
-  const namesakes = groupBy(scripts.map(([name]) => name).sort(), toTargetName)
+  const namesakes = Map.groupBy(scripts.map(([name]) => name).sort(), toTargetName)
   return scripts.flatMap(([name, node]) => {
     if (node?.type !== 'scalar') return []
     const span = { start: offset + node.start, end: offset + node.end }

@@ -1,7 +1,6 @@
 /** Combines the evaluations of a helmfile whose conditions depend on unknown values. */
 
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { helmValueAt } from '../../helm/model/value.ts'
 import {
   describeConditions,
@@ -21,7 +20,7 @@ import { toLayer } from './yaml-values.ts'
 
 /** The same release has the same key in each outcome. A number tells apart those that one loop prints with unknown names. */
 function addKeys(releases: readonly EvaluatedRelease[]): Map<string, EvaluatedRelease> {
-  const groups = groupBy(releases, ({ release: { origin, name } }) => `${origin.file.path} ${name ?? origin.start}`)
+  const groups = Map.groupBy(releases, ({ release: { origin, name } }) => `${origin.file.path} ${name ?? origin.start}`)
   return new Map([...groups].flatMap(([key, group]) => group.map((evaluated, i) => [`${key} ${i}`, evaluated])))
 }
 
@@ -111,7 +110,7 @@ export function mergeOutcomes(explored: Exploration<Evaluation>): Evaluation {
 /** A chart that unevaluated files name gets no further release. Its other releases get their unknowns instead. */
 export function mergeGuesses(releases: readonly EvaluatedRelease[]): EvaluatedRelease[] {
   const chartOf = ({ release }: EvaluatedRelease) => JSON.stringify(release.chart)
-  const byChart = groupBy(releases, chartOf)
+  const byChart = Map.groupBy(releases, chartOf)
   return releases.flatMap(evaluated => {
     const siblings = byChart.get(chartOf(evaluated)) ?? []
     const guesses = siblings.filter(({ isGuess }) => isGuess)

@@ -1,6 +1,5 @@
 /** Reads helmfiles: one plan for each environment. Nothing is executed, and no environment variable is read. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { formatCount } from '../../base/wording.ts'
 import { attemptWithBudget, createRenderBudget, RenderError, spendSteps } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
@@ -48,7 +47,9 @@ function findRoots(files: readonly ChartFile[], calls: readonly PassedFlags[]): 
   const helmfiles = files.filter(file => HELMFILE.test(file.path) || (calls.length > 0 && isNamed(file)))
   const depthOf = ({ path }: ChartFile) => path.split('/').length
   helmfiles.sort((a, b) => depthOf(a) - depthOf(b) || (a.path < b.path ? -1 : 1))
-  const groups = groupBy(helmfiles, ({ path }) => (/(?:^|\/)helmfile\.d$/.test(folderOf(path)) ? folderOf(path) : path))
+  const groups = Map.groupBy(helmfiles, ({ path }) =>
+    /(?:^|\/)helmfile\.d$/.test(folderOf(path)) ? folderOf(path) : path,
+  )
   return [...groups.values()].flatMap(([first, ...rest]): Root[] => (first ? [[first, ...rest]] : []))
 }
 
@@ -128,7 +129,7 @@ function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]):
   const uses = evaluations.flatMap(({ releases }) => [
     ...new Set(releases.flatMap(listEditableFiles).map(({ key }) => key)),
   ])
-  const usesByKey = groupBy(uses, key => key)
+  const usesByKey = Map.groupBy(uses, key => key)
   return evaluations.map(({ loader: { environment, inputs, decidingInputs }, releases, unread, calls }) => ({
     name: environment === DEFAULT_ENVIRONMENT ? file.path : `${file.path}@${environment.replace(PLACEHOLDER, 'other')}`,
     alternatives: file.path,

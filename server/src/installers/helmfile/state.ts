@@ -81,7 +81,7 @@ function readValuesFile(scope: Scope, file: ChartFile, getData: () => Dict): Dic
   addInput(scope, file)
   const rendered = isTemplateFile(file) ? renderFile(scope, file, getData()) : undefined
   const values = rendered ? readMap(rendered.text, rendered) : readStateValuesFile(file)
-  if ([...values.keys()].some(hasPlaceholder)) failAsUnsupported('a computed key')
+  if (values.keys().some(hasPlaceholder)) failAsUnsupported('a computed key')
   return new Map([...values].filter(([key]) => key !== SOPS_FIELD))
 }
 
@@ -190,7 +190,7 @@ export function loadState(parent: Loader, file: ChartFile, inherited: StateValue
     spendSteps(50 + loader.parents.length + part.text.length / 64)
     if (loader.isLenient && !/^(?:environments|values|bases):/m.test(part.text)) continue
     const spec = addBases(loader, readPart(loader, file, part, state.values), state.values)
-    if ([...spec.keys()].some(hasPlaceholder) && !loader.isLenient) failAsUnsupported('a computed key')
+    if (spec.keys().some(hasPlaceholder) && !loader.isLenient) failAsUnsupported('a computed key')
     for (const key of REPLACED_LISTS) if (itemsAt(spec, key).length > 0) state.spec.delete(key)
     state = { spec: mergeAppending(state.spec, spec), values: addValues(loader, spec, state.values) }
   }

@@ -2,7 +2,6 @@
 
 import type { HclParser } from '../../api/hcl.ts'
 import { fileNameOfPath, folderOfPath, isTerraformModuleFile } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
@@ -42,7 +41,7 @@ export const listLocalSources = memoizeByObject((file: ChartFile): string[] => {
 export function findModules({ files, join, isForTest }: Pick<InstallerFiles, 'files' | 'join' | 'isForTest'>): Modules {
   const moduleFiles = files.filter(({ path }) => isTerraformModuleFile(path))
   const modules = Array.from(
-    groupBy(moduleFiles, ({ path }) => folderOfPath(path)),
+    Map.groupBy(moduleFiles, ({ path }) => folderOfPath(path)),
     ([folder, ownFiles]): Module => ({
       folder,
       files: ownFiles.toSorted((a, b) => (a.path < b.path ? -1 : 1)),
@@ -50,7 +49,7 @@ export function findModules({ files, join, isForTest }: Pick<InstallerFiles, 'fi
     }),
   )
   const calls = modules.flatMap(caller => caller.callees.map(callee => ({ caller, callee })))
-  const callsByCallee = groupBy(calls, ({ callee }) => callee)
+  const callsByCallee = Map.groupBy(calls, ({ callee }) => callee)
   const listCallers = ({ folder }: Module) => callsByCallee.get(folder)?.map(({ caller }) => caller) ?? []
   const byFolder = new Map(modules.map(module => [module.folder, module]))
   const isRelevant = ({ files, callees }: Module) =>

@@ -18,7 +18,7 @@ export const canReadSettings = (manifest: InstalledManifest): boolean =>
 const SECRET_KIND = /^(?:Push|External|Sealed)?Secret$/
 
 function isPassiveObject(object: Value): boolean {
-  if (!isDict(object) || [...object.keys()].some(hasPlaceholder)) return false
+  if (!isDict(object) || object.keys().some(hasPlaceholder)) return false
   const [kind, name] = [helmValueAt(object, ['kind']), helmValueAt(object, ['metadata', 'name'])]
   if (typeof kind === 'string' && SECRET_KIND.test(kind)) return true
   return kind === 'ConfigMap' && typeof name === 'string' && !canBecomeText(name, 'aws-auth')

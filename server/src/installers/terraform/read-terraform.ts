@@ -3,7 +3,6 @@
 import type { HclParser } from '../../api/hcl.ts'
 import { GKE_CLUSTER, hasOnlyApiMode } from '../../base/cloud-grants.ts'
 import { fileNameOfPath, isTerraformFile, isTerraformVariablesFile } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
 import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
@@ -83,7 +82,7 @@ function evaluateRoot(
   }))
   unread.push(...missingModules)
   const ofCloud = resources.filter(({ type }) => type === 'cloud')
-  const byAlias = groupBy(
+  const byAlias = Map.groupBy(
     resources.filter(({ type }) => type !== 'cloud'),
     ({ alias }) => alias,
   )
@@ -227,7 +226,7 @@ export function* readTerraform(files: InstallerFiles): Iterable<InstallPlan> {
   const roots = modules.roots.filter(({ folder }) => !files.isForTest?.(`${folder}/`))
   if (roots.length === 0) return
   // For tfvars files, test/ is the name of an environment.
-  const variablesFiles = groupBy(
+  const variablesFiles = Map.groupBy(
     files.files.filter(
       ({ path }) => isTerraformVariablesFile(path) && !files.isForTest?.(path.replace(/\btest\//g, '')),
     ),

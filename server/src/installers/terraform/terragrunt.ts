@@ -2,7 +2,6 @@
 
 import type { HclParser } from '../../api/hcl.ts'
 import { fileNameOfPath, folderOfPath, isTerragruntFile } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { canBecomeText, PLACEHOLDER } from '../../yaml/placeholder.ts'
@@ -92,7 +91,7 @@ export function findTerragruntInputs(
 ): (module: Module) => OutsideVariable[] {
   const starts = files.filter(({ path }) => fileNameOfPath(path) === UNIT_FILE)
   if (!hclParser || starts.length === 0) return () => []
-  const filesByName = groupBy(files, ({ path }) => fileNameOfPath(path))
+  const filesByName = Map.groupBy(files, ({ path }) => fileNameOfPath(path))
   const units = starts.map(start => collectUnit(start, filesByName))
   return module =>
     units

@@ -3,7 +3,6 @@
 import type { HclParser } from '../../api/hcl.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { attemptWithBudget, RenderError } from '../../helm/model/failure.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
@@ -44,7 +43,7 @@ interface VariablesFile {
 /** The texts from each block of a variable to the next one, by its name. An override file can add a second block. */
 const findDeclarations = memoizeByObject(({ files }: Module) => {
   const texts = files.map(file => file.text()).flatMap(text => text.split(/^[ \t]*variable\s+"?/m).slice(1))
-  return groupBy(texts, text => /^[\w-]*/.exec(text)?.[0] ?? '')
+  return Map.groupBy(texts, text => /^[\w-]*/.exec(text)?.[0] ?? '')
 })
 
 const describeVariable = (module: Module, name: string): string =>
@@ -155,7 +154,7 @@ export function listTerraformEnvironments(
   const isRuledOut = isAlwaysPassed || named.some(({ names }) => names.length === 0) || needsNamedFile(root, named, use)
   const lists = [...(isOverridden || !isRuledOut ? [[]] : []), ...guessed.map(parts => parts.map(({ file }) => file))]
   const exact = calls.filter(({ list, variablesPaths }) => variablesPaths.every(isKnown) || !list.every(isRead))
-  const callsByName = groupBy(exact, ({ list }) => nameList(list) || undefined)
+  const callsByName = Map.groupBy(exact, ({ list }) => nameList(list) || undefined)
   return distinctBy([...lists, ...passed], nameList).map(list => ({
     name: nameList(list),
     files: [...automatic, ...list],

@@ -4,7 +4,6 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { moveRange } from '../connection/convert.ts'
@@ -162,7 +161,7 @@ function matchLines(before: readonly Line[], after: readonly Line[]): Map<number
 
 /** Matches lines with the same text in their order. It finds the unedited lines between two edits, as with several cursors. */
 function matchByText(before: readonly Line[], after: readonly Line[]): [number, number][] {
-  const candidatesByText = groupBy(after.toReversed(), ({ text }) => text)
+  const candidatesByText = Map.groupBy(after.toReversed(), ({ text }) => text)
   return before.flatMap(({ text, number }): [number, number][] => {
     const newLine = candidatesByText.get(text)?.pop()
     return newLine ? [[number, newLine.number]] : []

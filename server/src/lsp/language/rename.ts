@@ -1,6 +1,5 @@
 import { LSPErrorCodes, type WorkspaceEdit } from 'vscode-languageserver'
 import type { Position, TextEdit } from '../../api/text.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { prepareRenaming, renameEdits } from '../../features/editor/rename.ts'
 import { readPositionParam, readTextParam } from '../connection/params.ts'
@@ -62,7 +61,7 @@ function computeRenameEdits(cursor: Cursor, newName: string): FileEdits[] | Erro
   const result = renameEdits(renaming, newName, navigation, object => relocateForClient(cursor, object))
   if ('problem' in result) return new Error(result.problem)
   return Array.from(
-    groupBy(result.edits, ({ uri }) => uri),
+    Map.groupBy(result.edits, ({ uri }) => uri),
     ([uri, edits]) => toFileEdits(uri, snapshot.files.get(uri)?.text() ?? '', edits),
   )
 }

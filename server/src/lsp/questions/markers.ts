@@ -6,7 +6,6 @@
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
 import type { Fix, Problem } from '../../api/problem.ts'
 import { formatCrash } from '../../base/crash.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { goFileProblems } from '../../features/check/go-problems.ts'
 import { readRangeParam } from '../connection/params.ts'
 import { waitInWorkQueue } from '../connection/turn.ts'
@@ -57,7 +56,7 @@ export async function findGoFileDiagnostics(session: Session): Promise<Map<strin
   }
   // Markers are ASCII, so their ranges are the same in each encoding.
   const convert = (problem: Problem) => toDiagnostic(problem, range => range, writer)
-  const byUri = groupBy(problems, ({ uri }) => uri)
+  const byUri = Map.groupBy(problems, ({ uri }) => uri)
   return new Map(Array.from(byUri, ([uri, fileProblems]) => [uri, limitDiagnostics(fileProblems.map(convert))]))
 }
 
@@ -71,7 +70,7 @@ export function handleMarkerFixes({ uri, fileContext: { snapshot }, options }: O
   const { start, end } = readRangeParam(params)
   const toEditedFiles = ({ edits }: Fix) =>
     Array.from(
-      groupBy(edits, edit => edit.uri),
+      Map.groupBy(edits, edit => edit.uri),
       ([editedUri, fileEdits]) => ({
         uri: editedUri,
         before: snapshot.files.get(editedUri)?.text() ?? '',

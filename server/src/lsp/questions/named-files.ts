@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts'
 import { readObjectParam, readOptionalTextParam } from '../connection/params.ts'
 import type { NamedFile } from '../protocol.ts'
 import type { Session } from '../session/session.ts'
@@ -14,7 +13,7 @@ export async function handleNamedFiles({ workspace }: Session, params: unknown):
       .map(({ uri, path }) => ({ name: nameOf(path), uri }))
       .filter(({ name }) => names.has(name))
   })
-  return [...groupBy(files, ({ name }) => name).values()].flatMap(namesakes =>
+  return [...Map.groupBy(files, ({ name }) => name).values()].flatMap(namesakes =>
     namesakes.every(({ uri }) => uri === namesakes[0]?.uri) ? namesakes.slice(0, 1) : [],
   )
 }

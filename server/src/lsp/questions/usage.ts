@@ -6,7 +6,6 @@ import { withPeriod } from '../../api/answer-notes.ts'
 import type { Permission } from '../../api/permissions.ts'
 import type { Range } from '../../api/text.ts'
 import type { PermissionUsage, Usage } from '../../api/usage.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
@@ -71,7 +70,7 @@ const listSentences = (usage: Usage): string[] => [
 export function toUsageReport(usage: Usage, summary: LogSummary): UsageReport {
   const withStatus = (wanted: PermissionUsage['status']) =>
     usage.permissions.filter(({ status }) => status === wanted).slice(0, DISPLAY_LIMITS.entries)
-  const byReason = groupBy(usage.problem ? [] : withStatus('not known'), ({ reason = '' }) => reason)
+  const byReason = Map.groupBy(usage.problem ? [] : withStatus('not known'), ({ reason = '' }) => reason)
   return {
     period: formatUsageHeading(usage),
     ...(needsAuditPolicy(usage, summary) && { needsAuditPolicy: true }),

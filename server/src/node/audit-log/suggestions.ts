@@ -4,7 +4,6 @@ import {
 } from '../../analyzers/audit-policy/analysis/coverage/operations.ts'
 import type { LogSuggestion } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { ANONYMOUS } from '../../kubernetes/identities.ts'
 import { joinSubresource } from '../../kubernetes/resources.ts'
 import { toApiRequest } from '../../request/model/normalize.ts'
@@ -30,7 +29,7 @@ export function suggestAuditRules(
   ]
   const protectedTargets = new Set(protectedRequests.map(request => targetOf(originOfRequest(request))))
   const droppableSources = loggedSources.filter(source => isRoutine(source) && !protectedTargets.has(targetOf(source)))
-  const groups = groupBy(droppableSources, ({ user, apiGroup, resource, subresource, path }) =>
+  const groups = Map.groupBy(droppableSources, ({ user, apiGroup, resource, subresource, path }) =>
     JSON.stringify([user, apiGroup, resource, subresource, path]),
   )
   return [...groups.values()]

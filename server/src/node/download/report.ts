@@ -2,7 +2,6 @@
 
 import { formatShortList, unquoted } from '../../analyzers/shared/quoting.ts'
 import type { RemoteSource } from '../../api/download.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { formatQuantity, listAnd } from '../../base/wording.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
@@ -26,7 +25,7 @@ export function describeDownload(result: DownloadResult): DownloadReport {
   const failedNames = failed.flatMap(({ source, reason, isLocal }) =>
     isLocal || isTemporaryFailure(reason) ? [] : findSourceNames(source, needed),
   )
-  const byCause = [...groupBy(failed, ({ reason, isLocal }) => (isLocal ? reason : summarizeFailureReason(reason)))]
+  const byCause = [...Map.groupBy(failed, ({ reason, isLocal }) => (isLocal ? reason : summarizeFailureReason(reason)))]
   const details = [
     ...byCause
       .sort(([, a], [, b]) => b.length - a.length)

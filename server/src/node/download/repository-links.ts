@@ -1,6 +1,5 @@
 /** Resolves the symbolic links of a Git tree in memory. A link becomes a copy of its target, so the cache has no links. */
 import { folderOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount } from '../../base/wording.ts'
 import type { TreeEntry, TreeFile } from './repository-files.ts'
@@ -23,7 +22,7 @@ const ROOT: TreeEntry = { type: 'folder', path: '', id: '', size: 0 }
  */
 export function resolveLinks(entries: readonly TreeEntry[], linkTargets: ReadonlyMap<string, string>): ResolvedTree {
   const resolve = createLinkResolver(entries, linkTargets)
-  const childrenByFolder = groupBy(entries, ({ path }) => folderOfPath(path))
+  const childrenByFolder = Map.groupBy(entries, ({ path }) => folderOfPath(path))
   const tree: ResolvedTree = { files: entries.filter(({ type }) => type === 'file'), brokenLinks: [] }
   let linkedEntries = 0
 

@@ -11,7 +11,7 @@ const { bytes: MAX_BYTES, files: MAX_FILES } = INPUT_LIMITS.download
 export function unpackChart(archive: Uint8Array): EntryFiles {
   const files = readFiles(archive)
   if (files.size > MAX_FILES) throw new Error(`The archive has more than ${MAX_FILES} files.`)
-  const unsafePath = [...files.keys()].find(path => !path.split('/').every(isSafeSegment))
+  const unsafePath = files.keys().find(path => !path.split('/').every(isSafeSegment))
   if (unsafePath !== undefined) throw new Error(`The archive has a file with the invalid path ${unsafePath}.`)
   if (!files.has(CHART_FILE)) throw new Error(`The archive has no ${CHART_FILE}.`)
   return files

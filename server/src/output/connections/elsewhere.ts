@@ -3,7 +3,6 @@
 import { formatPortRanges, invertPortRanges } from '../../analyzers/shared/port-ranges.ts'
 import type { ConnectionElsewhere, EndElsewhere, Reach, WorkloadElsewhere } from '../../api/reach.ts'
 import type { Range } from '../../api/text.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore, listFirstTexts, PHRASES_LIMIT } from '../../base/wording.ts'
 import { ASK_FOR_JSON, fewParts, formatInstallations, formatRuleOfPolicy } from './words.ts'
@@ -46,13 +45,13 @@ export function listElsewhere(reach: Reach, mostRows: number = DISPLAY_LIMITS.ro
   ]
   const keyOf = ({ installations }: (typeof entries)[number]) => JSON.stringify(installations)
   // The groups take turns, so that one with many rows cannot hide another.
-  const inTurns = [...groupBy(entries, keyOf).values()]
+  const inTurns = [...Map.groupBy(entries, keyOf).values()]
     .flatMap(group => group.map((entry, turn) => ({ entry, turn })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ entry }) => entry)
   const shownKeys = [...new Set(inTurns.map(keyOf))].slice(0, DISPLAY_LIMITS.items)
   const shown = new Set(inTurns.filter(entry => shownKeys.includes(keyOf(entry))).slice(0, mostRows))
-  const groups = groupBy(shown, keyOf)
+  const groups = Map.groupBy(shown, keyOf)
   const cutEntries = inTurns.filter(entry => !shown.has(entry))
   const cutNames = formatInstallations([...new Set(cutEntries.flatMap(({ installations }) => installations))])
   return {

@@ -1,7 +1,6 @@
 /** Short names for lists of peers, which the overview and the lists of one workload share. */
 
 import type { Reach, ReachWorkload } from '../../api/reach.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { appendMore, cutList, type ListLimit } from '../../base/wording.ts'
@@ -14,7 +13,7 @@ export interface PeerName {
 }
 
 export const groupWorkloadsByNamespace = memoizeByObject(({ ends }: Reach) =>
-  groupBy(
+  Map.groupBy(
     ends.filter(end => end.type === 'workload'),
     ({ namespace }) => namespace,
   ),
@@ -28,7 +27,7 @@ export const formatWholeNamespace = (namespace: string): string => `all workload
  */
 export function nameWorkloads(reach: Reach, workloads: readonly ReachWorkload[], self?: ReachWorkload): PeerName[] {
   const nameOf = (workload: ReachWorkload) => (workload === self ? { text: 'its own pods' } : toPeerName(workload))
-  return [...groupBy(workloads, ({ namespace }) => namespace)].flatMap(([namespace, members]) => {
+  return [...Map.groupBy(workloads, ({ namespace }) => namespace)].flatMap(([namespace, members]) => {
     if (namespace === '' || members.length <= 2) return members.map(nameOf)
     // A single pod is never its own peer, so its namespace is complete without it.
     const included = new Set(self?.kind === 'Pod' ? [self, ...members] : members)
@@ -51,7 +50,7 @@ const PAGE_LIMIT: ListLimit = { most: DISPLAY_LIMITS.rows, kept: DISPLAY_LIMITS.
 /** Lists names with each namespace once: "shop/{cart, web}, db/postgres and 5 more". */
 export function formatPeerNames(names: readonly PeerName[], limit = PAGE_LIMIT): string {
   const { shown, more } = cutList(names, limit)
-  const phrases = Array.from(groupBy(shown, name => name.namespace ?? name).values(), group => {
+  const phrases = Array.from(Map.groupBy(shown, name => name.namespace ?? name).values(), group => {
     const namespace = group[0]?.namespace
     const list = group.map(({ text }) => text).join(', ')
     if (namespace === undefined) return list

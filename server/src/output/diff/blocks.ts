@@ -1,5 +1,4 @@
 import type { DiffEntry, DiffLocation } from '../../api/diff.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { DraftLine, Line } from './lines.ts'
 
 /**
@@ -26,7 +25,7 @@ export function draftDiffBlocks<Item extends { entry: DiffEntry; title: string }
   items: readonly Item[],
   linesOf: (items: readonly Item[]) => DraftLine[],
 ): DraftBlock[] {
-  const groups = groupBy(items, ({ entry, title }) => JSON.stringify([entry.target, entry.location, title]))
+  const groups = Map.groupBy(items, ({ entry, title }) => JSON.stringify([entry.target, entry.location, title]))
   return Array.from(groups.values(), group => {
     const [{ entry, title }] = group as [Item]
     return { titles: [title], location: entry.location, targets: [entry.target], lines: linesOf(group) }

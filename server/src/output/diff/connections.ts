@@ -10,7 +10,6 @@ import {
 import { quoteIfNeeded } from '../../analyzers/shared/quoting.ts'
 import type { AllowedPeers, ConnectionChange, DiffPort, WorkloadChange } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd } from '../../base/wording.ts'
 import { type DraftBlock, distinct, draftDiffBlocks } from './blocks.ts'
@@ -133,12 +132,14 @@ function isolationLines(entries: readonly ConnectionChange[]): DraftLine[] {
 function allowedLines(side: Side, peers: readonly AllowedPeers[]): DraftLine[] {
   const label = side === 'ingress' ? 'in' : 'out'
   if (peers.length === 0) return [{ sign: '=', text: `${label}: nothing` }]
-  return [...groupBy(peers, ({ ports, dependsOn }) => JSON.stringify([ports, dependsOn])).values()].flatMap(alike => {
-    const [first] = alike as [AllowedPeers]
-    return packNames(distinctBy(alike, ({ name }) => name)).map(names =>
-      draftDiffLine('=', `${label}: ${listAnd(names)} on ${portsInShort(first.ports)}`, first),
-    )
-  })
+  return [...Map.groupBy(peers, ({ ports, dependsOn }) => JSON.stringify([ports, dependsOn])).values()].flatMap(
+    alike => {
+      const [first] = alike as [AllowedPeers]
+      return packNames(distinctBy(alike, ({ name }) => name)).map(names =>
+        draftDiffLine('=', `${label}: ${listAnd(names)} on ${portsInShort(first.ports)}`, first),
+      )
+    },
+  )
 }
 
 /**

@@ -1,5 +1,4 @@
 /** Merges the diff blocks for copies of one object that overlays, components or releases have renamed. */
-import { groupBy } from '../../base/group-by.ts'
 import { type DraftBlock, diffLocationKey, distinct, joinDiffBlocks } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
@@ -25,7 +24,7 @@ export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
       location?.release?.uri,
       lines.map(({ sign, danger, text, counts }) => [sign, danger, counts, text.split(' ').length]),
     ])
-  return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(mergeCopies))
+  return [...Map.groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(mergeCopies))
 }
 
 function copiesOf(blocks: readonly DraftBlock[]): TokenizedBlock[] {

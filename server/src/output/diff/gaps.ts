@@ -2,7 +2,6 @@
  * Adds a note to the diff lines whose result depends on a source that could not be read (a gap), and avoids repeating
  * the same note.
  */
-import { groupBy } from '../../base/group-by.ts'
 import type { Block, DraftBlock } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
@@ -47,6 +46,6 @@ function gapToState(lines: readonly DraftLine[], index: number): string | undefi
 /** Numbers the gaps that the blocks mention more than once, in the order of their first use. */
 function labelRepeatedGaps(blocks: readonly DraftBlock[], listed: ReadonlySet<string>): Map<string, string> {
   const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
-  const repeated = [...groupBy(uses, gap => gap)].filter(([gap, { length }]) => length > 1 || listed.has(gap))
+  const repeated = [...Map.groupBy(uses, gap => gap)].filter(([gap, { length }]) => length > 1 || listed.has(gap))
   return new Map(repeated.map(([gap], i) => [gap, `[${i + 1}]`]))
 }

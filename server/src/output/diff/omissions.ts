@@ -5,7 +5,6 @@ import type { NotCompared } from '../../api/diff.ts'
 import { adviseOnDoubt, formatDoubtSentences } from '../../api/doubt.ts'
 import { distinguishTargets } from '../../api/target-names.ts'
 import { formatChange, joinChanges } from '../../api/uncompared-change.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { cutList, formatQuantity, listAnd, NAMES_LIMIT, PHRASES_LIMIT, shortenList } from '../../base/wording.ts'
 import type { DraftBlock } from './blocks.ts'
 import { distinct } from './blocks.ts'
@@ -16,20 +15,20 @@ export const BROKEN_TITLE = 'Broken by the change'
 /** Blocks with the same reason follow each other, so that a report can print it once. The first one has the advice. */
 export function draftOmissionBlocks(items: readonly NotCompared[], isForEditor: boolean): DraftBlock[] {
   const sorted = items.toSorted((a, b) => Number(b.isError === true) - Number(a.isError === true))
-  return [...groupBy(sorted, ({ isError, why }) => `${isError} ${why}`).values()].flatMap(ofReason => {
+  return [...Map.groupBy(sorted, ({ isError, why }) => `${isError} ${why}`).values()].flatMap(ofReason => {
     const advice = adviseOnDoubt(ofReason[0].why, isForEditor)
-    return [...groupBy(groupByFile(ofReason), ofFile => toBlock(ofFile).doubt).values()].flatMap((alike, i) =>
+    return [...Map.groupBy(groupByFile(ofReason), ofFile => toBlock(ofFile).doubt).values()].flatMap((alike, i) =>
       alike.map(ofFile => toBlock(ofFile, i === 0 ? advice : undefined)),
     )
   })
 }
 
 const groupByFile = (items: readonly NotCompared[]) =>
-  groupBy(items, ({ changedLine, why }) => `${why} ${changedLine?.uri}`).values()
+  Map.groupBy(items, ({ changedLine, why }) => `${why} ${changedLine?.uri}`).values()
 
 /** Several targets can have the same change, and each can name other keys. */
 const groupByChange = (items: readonly NotCompared[]) => [
-  ...groupBy(items, ({ change: { action, subject } }) => `${action} ${subject}`).values(),
+  ...Map.groupBy(items, ({ change: { action, subject } }) => `${action} ${subject}`).values(),
 ]
 
 /** "2 changes". Equal changes of several targets count once. */
@@ -58,7 +57,7 @@ function toBlock(items: readonly [NotCompared, ...NotCompared[]], advice?: strin
 
 /** One edited line can do the same to several charts. */
 function joinSubjects(lines: readonly DraftLine[]): DraftLine[] {
-  const groups = groupBy(lines, line => JSON.stringify([lineOf(line), { ...line.omission?.change, subject: '' }]))
+  const groups = Map.groupBy(lines, line => JSON.stringify([lineOf(line), { ...line.omission?.change, subject: '' }]))
   return Array.from(groups.values(), ([first, ...others]) => {
     if (!first.omission || others.length === 0) return first
     const subjects = [first, ...others].flatMap(({ omission }) => omission?.change.subject ?? [])

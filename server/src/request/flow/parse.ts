@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts'
 import { listLogRecords, parseJsonObject } from '../document/split-log.ts'
 import type { ParsedText, WrittenConnection } from '../model/written.ts'
 import { connectionOfFlow, type Flow, flowKey, isDeniedFlow } from './flow.ts'
@@ -21,5 +20,5 @@ export function parseFlows(flows: readonly Flow[]): ParsedText | undefined {
   const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)
   const connections = results.filter((result): result is WrittenConnection => !('problem' in result))
   if (connections.length === 0) return results.find(result => 'problem' in result)
-  return { requests: [...groupBy(connections, flowKey).values()].flatMap(repeats => repeats.slice(0, 1)) }
+  return { requests: [...Map.groupBy(connections, flowKey).values()].flatMap(repeats => repeats.slice(0, 1)) }
 }

@@ -2,7 +2,6 @@
 
 import type { InstalledBy } from '../../api/target.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import type { Origin } from '../../helm/model/types.ts'
@@ -21,7 +20,7 @@ export function listInstallerLines(
   others: readonly KubernetesObject[],
   snapshot: Snapshot,
 ): InstalledBy[] {
-  const lines = [...groupBy([...deciding, ...others], installedChartOf)].flatMap(
+  const lines = [...Map.groupBy([...deciding, ...others], installedChartOf)].flatMap(
     ([installed, objects]): InstalledBy | [] => {
       const templates = objects.filter(object => deciding.includes(object)).map(({ rendered }) => rendered?.template)
       return (installed && findInstallerLine(installed, new Set(templates), snapshot)) ?? []

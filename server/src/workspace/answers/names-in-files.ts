@@ -2,7 +2,6 @@
 
 import type { AreTogether } from '../../analyzers/contract/context.ts'
 import { isScriptFileName, isTerraformFile, isYamlFileName, toTypedPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByJson, once } from '../../base/memoize.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { runSync } from '../../base/task.ts'
@@ -48,12 +47,12 @@ function createFileSearch(snapshot: Snapshot): FileSearch {
     const hasName = (index: ReturnType<typeof indexNames>) =>
       index.get(name)?.some(declared => declared.type === type && canBeSameNamespace(declared.namespace, place))
     const isInFile = (file: SourceFile) => mayHaveName(file.text(), name) && hasName(indexFile(file))
-    return hasName(indexBuilds()) || [...snapshot.files.values()].some(isInFile)
+    return hasName(indexBuilds()) || snapshot.files.values().some(isInFile)
   })
 }
 
 const indexNames = (objects: readonly KubernetesObject[]) =>
-  groupBy(
+  Map.groupBy(
     objects.flatMap(object => object.memo(listNames)),
     ({ name }) => name,
   )

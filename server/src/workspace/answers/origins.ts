@@ -1,12 +1,13 @@
 /** Maps evaluated objects back to the targets that they come from. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { JoinedTargets } from '../target-selection/joined-targets.ts'
 import { readObjectName } from '../targets/resource.ts'
 
-const objectsByDocument = memoizeByObject(({ sources }: JoinedTargets) => groupBy(sources.keys(), ({ outer }) => outer))
+const objectsByDocument = memoizeByObject(({ sources }: JoinedTargets) =>
+  Map.groupBy(sources.keys(), ({ outer }) => outer),
+)
 
 /**
  * Maps evaluated objects, which can be copies with a namespace filled in, back to the cluster's original objects. Names

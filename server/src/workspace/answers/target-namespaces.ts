@@ -2,7 +2,6 @@
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import type { Request } from '../../api/request.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -113,7 +112,7 @@ export function findNamespaceOfNeighbors(targets: readonly Target[]): string | u
   const folderOf = ({ uri }: KubernetesObject) => resolvePath(uri, '..')
   const folders = [...new Set(listPoliciesWithoutNamespace(targets).map(folderOf))]
   if (folders.length === 0) return undefined
-  const workloadsByFolder = groupBy(targets.flatMap(appliedObjects).filter(isWorkload), folderOf)
+  const workloadsByFolder = Map.groupBy(targets.flatMap(appliedObjects).filter(isWorkload), folderOf)
   // A folder without workloads shows no namespace.
   const namespaces = folders.flatMap(
     folder => workloadsByFolder.get(folder)?.map(workload => readObjectName(workload).namespace) ?? '',

@@ -3,7 +3,6 @@
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { formatDoubtedSource } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { formatMore, formatQuantity, listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -56,7 +55,7 @@ export function joinUnreadSources(conditions: readonly Condition[], snapshot: Sn
 
 /** Describes the sources of each reason together. Downloads come last, because the advice already speaks of them. */
 function describeByReason(gaps: readonly Gap[], snapshot: Snapshot): string {
-  const groups = [...groupBy(gaps, gap => doubtOfGap(gap).why).values()].sort(
+  const groups = [...Map.groupBy(gaps, gap => doubtOfGap(gap).why).values()].sort(
     (a, b) => Number(canBeDownloaded(a[0])) - Number(canBeDownloaded(b[0])),
   )
   const texts = groups.map(alike =>

@@ -1,6 +1,5 @@
 /** Finds the add-on APIs that a release looks up in .Capabilities, and the APIs that CRDs define. */
 
-import { groupBy } from '../../base/group-by.ts'
 import type { ChartFile, Output, Release, Rendering } from '../../helm/model/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -16,7 +15,7 @@ export interface ReleaseApis {
 
 export const groupOfApi = (api: string): string => api.replace(/\/.*/, '')
 
-export const groupApis = (apis: readonly string[]): Map<string, string[]> => groupBy(new Set(apis), groupOfApi)
+export const groupApis = (apis: readonly string[]): Map<string, string[]> => Map.groupBy(new Set(apis), groupOfApi)
 
 const isOfAddOn = (api: string): boolean => groupOfApi(api).includes('.') && !isBuiltInGroup(groupOfApi(api))
 

@@ -1,6 +1,5 @@
 /** Finds the template statements that may read a value, from their text alone. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import {
   type CallGraph,
@@ -30,7 +29,7 @@ const listSubchartStatements = memoizeByObject(({ statements, ownStatements }: C
 
 function findReadersAmong(statements: readonly PlacedStatement[], keys: readonly string[], graph: CallGraph) {
   const changedKeys = new Set(keys)
-  const suffixesByPrefix = groupBy(
+  const suffixesByPrefix = Map.groupBy(
     [...changedKeys].flatMap(key =>
       listKeyPrefixes(key.split('.')).map(prefix => ({ prefix, rest: key.slice(prefix.length + 1) })),
     ),
@@ -45,7 +44,7 @@ function findReadersAmong(statements: readonly PlacedStatement[], keys: readonly
     .filter(({ path }) => isChanged(path))
     .filter(({ index }, i, reads) => index !== reads[i - 1]?.index)
     .map(({ placed }) => placed)
-  const relativeReaders = [...groupBy(directReaders, ({ file }) => file)].flatMap(([file, readers]) => {
+  const relativeReaders = [...Map.groupBy(directReaders, ({ file }) => file)].flatMap(([file, readers]) => {
     const paths = new Set(readers.flatMap(listValuesPaths).map(path => path.join('.')))
     const suffixes = [...paths].flatMap(path => suffixesByPrefix.get(path) ?? [])
     // In a loop over a map, the first step is the key of an item.
@@ -65,7 +64,7 @@ function findReadersAmong(statements: readonly PlacedStatement[], keys: readonly
 const firstKeyOf = (path: string): string => path.replace(/\..*/s, '')
 
 const indexByFirstKey = memoizeByObject((statements: readonly PlacedStatement[]) =>
-  groupBy(
+  Map.groupBy(
     statements.flatMap((placed, index) => listValuesPaths(placed).map(path => ({ placed, index, path }))),
     ({ path }) => firstKeyOf(path[0] ?? ''),
   ),

@@ -1,7 +1,6 @@
 /** Verifies an edit against every build that uses one of its files. All edits and fixes pass through here. */
 
 import { titleOfTarget } from '../../api/target-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { formatCount } from '../../base/wording.ts'
@@ -95,7 +94,7 @@ function compareBuilds(builds: Versions<Target>, snapshots: Versions<Snapshot>):
   if (failure)
     return `${nameOf(builds.after.path)} would be incomplete without ${describeGapAt(failure, snapshots.after)}`
   const byFile = mapVersions(version =>
-    groupBy(builds[version].resources.filter(isApplied), ({ object }) => object.uri),
+    Map.groupBy(builds[version].resources.filter(isApplied), ({ object }) => object.uri),
   )
   for (const [uri, after] of byFile.after) {
     const before = byFile.before.get(uri) ?? []

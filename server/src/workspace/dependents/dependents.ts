@@ -3,7 +3,6 @@
 import type { TargetDefinition } from '../../api/target.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { isGoFile } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByJson } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
@@ -48,7 +47,7 @@ export function createDependentsFinder(asked: Snapshot): FindDependents {
     )
   })
   return function* (uris) {
-    const byWorkTree = groupBy(uris, uri => asked.settings.findWorkTree?.(uri))
+    const byWorkTree = Map.groupBy(uris, uri => asked.settings.findWorkTree?.(uri))
     const further = yield* mapTask(byWorkTree, function* ([workTree, urisInTree]) {
       if (!workTree) return []
       // Without Git, the folder can be a home folder, and Flux and Argo CD cannot read it.
@@ -70,7 +69,7 @@ interface Repository {
 /** The files that the snapshot has read keep their text, because an edit is for that text. */
 function* readCurrentRepository(asked: Snapshot, workTree: WorkTree): Task<Repository> {
   const { files, realNames } = workTree.scan()
-  const linksByRealName = groupBy(realNames.keys(), name => realNames.get(name))
+  const linksByRealName = Map.groupBy(realNames.keys(), name => realNames.get(name))
   const listAliases = (name: string) => {
     const realName = realNames.get(name) ?? name
     return [...new Set([name, realName, ...(linksByRealName.get(realName) ?? [])])]

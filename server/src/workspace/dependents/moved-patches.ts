@@ -1,6 +1,5 @@
 /** Compares what the patches of a build do before and after an edit. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { mapVersions, type Versions } from '../../objects/changes.ts'
 import { hasUnknownChanges } from '../../objects/object.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -51,7 +50,7 @@ function pairResources({
   before,
   after,
 }: Versions<readonly Resource[]>): { old: Resource | undefined; now: Resource }[] {
-  const byName = groupBy(before, identifyAsWritten)
+  const byName = Map.groupBy(before, identifyAsWritten)
   return after.map((now, i) => ({
     old: before.length === after.length ? before[i] : byName.get(identifyAsWritten(now))?.shift(),
     now,
@@ -72,7 +71,7 @@ function comparePatches(old: Resource | undefined, now: Resource): ChangedPatch 
   const failed = newPatches.find(({ hasFailed }) => hasFailed)
   if (failed) return { change: 'fails', patch: failed, resource: old ?? now }
   if (!old) return undefined
-  const unmatched = groupBy(newPatches, identifyPatch)
+  const unmatched = Map.groupBy(newPatches, identifyPatch)
   for (const patch of oldPatches) {
     const counterpart = unmatched.get(identifyPatch(patch))?.shift()
     if (!counterpart) return { change: 'detached', patch, resource: old }

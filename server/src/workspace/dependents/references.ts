@@ -9,7 +9,6 @@ import {
   isTerraformModuleFile,
   isTerraformVariablesFile,
 } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { listLocalSources } from '../../installers/terraform/modules.ts'
 import { hasKeysOfChart, isNamedAfter } from '../charts/values-files.ts'
 import { mayHaveEntryPoint, mayHaveHelmJob, mayInstallCharts, maySetTerraformVariables } from '../files/deployers.ts'
@@ -42,7 +41,7 @@ export function indexRepository(files: readonly SourceFile[]): RepositoryIndex {
   return {
     files: new Map(files.map(file => [file.path, file])),
     folders: listFolders(paths),
-    filesByName: groupBy(files, ({ path }) => fileNameOfPath(path)),
+    filesByName: Map.groupBy(files, ({ path }) => fileNameOfPath(path)),
     charts: new Set(paths.filter(isChartFile).map(folderOfPath)),
     kustomizations: new Set(paths.filter(isKustomization).map(folderOfPath)),
   }

@@ -2,7 +2,6 @@
 
 import type { TargetDefinition } from '../../api/target.ts'
 import { folderOfPath, isKustomization, isManifestFileName } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { listAncestorFolders } from '../files/paths.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -36,8 +35,8 @@ export function* readReferenceGraph(files: readonly SourceFile[]): Task<Referenc
   references.push(...listRootReferences(index))
   return {
     ...index,
-    byReferrer: groupBy(references, ({ referrer }) => referrer),
-    byPath: groupBy(references, ({ path }) => path),
+    byReferrer: Map.groupBy(references, ({ referrer }) => referrer),
+    byPath: Map.groupBy(references, ({ path }) => path),
     definitions: listConfiguredDefinitions(files),
   }
 }

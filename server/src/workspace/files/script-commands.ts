@@ -1,7 +1,6 @@
 /** Reads what the commands of a script do with manifests. This is a text search, and nothing is evaluated. */
 
 import { folderOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { canMeanPath, withoutComments } from './named-by-script.ts'
 import { isInsideFolder, listPathPrefixes } from './paths.ts'
@@ -54,7 +53,7 @@ const ASSIGNMENT = /(?<![\w-])(\w+)=[^\s;]+/g
 
 /** A variable that is set twice usually picks an environment. */
 function withoutAlternatives(code: string): string {
-  const assignments = groupBy(code.matchAll(ASSIGNMENT), ([, name]) => name)
+  const assignments = Map.groupBy(code.matchAll(ASSIGNMENT), ([, name]) => name)
   return code.replace(ASSIGNMENT, (text, name: string) => (assignments.get(name)?.length === 1 ? text : ''))
 }
 

@@ -1,6 +1,5 @@
 /** Expands ApplicationSets as Argo CD 3.1 does (applicationset/generators and applicationset/utils). */
 
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount } from '../../base/wording.ts'
 import { type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
@@ -226,7 +225,7 @@ function mergeGenerators(merge: StructReader, set: ApplicationSetContext): Dict[
     const flat = new Map(flattenParameters(parameters, ''))
     return JSON.stringify(mergeKeys.map(key => flat.get(key)))
   }
-  const byKey = groupBy(overrides.flat(), keyOf)
+  const byKey = Map.groupBy(overrides.flat(), keyOf)
   return base.flatMap(parameters =>
     mergeKeys.every(key => CLUSTER_KEYS.includes(key)) && readClusterSelector(parameters)
       ? mergeByCluster(parameters, overrides.flat())

@@ -4,7 +4,6 @@
  */
 
 import { isKustomization } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isInsideFolder, listAncestorFolders, resolvePath } from '../files/paths.ts'
@@ -77,7 +76,7 @@ export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
   const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excludedPaths.has(path))
   const activeEntries = entries.filter(entry => !isRetired(entry))
   const foreignGroups = activeEntries.filter(({ root, isFlux }) => root === undefined && !isFlux).map(toGroup)
-  const byRepository = groupBy(
+  const byRepository = Map.groupBy(
     activeEntries.filter(({ root }) => root !== undefined),
     ({ root }) => root,
   )
@@ -185,7 +184,7 @@ function* withCompatibleGroups(group: Group, others: readonly Group[]): Task<Gro
 function* mergeByFolder(groups: readonly Group[], depth = 0): Task<Group[]> {
   const [first] = groups
   if (!first || groups.length === 1) return [...groups]
-  const groupsBySubfolder = groupBy(groups, group => group.path.split('/')[depth] ?? group)
+  const groupsBySubfolder = Map.groupBy(groups, group => group.path.split('/')[depth] ?? group)
   const mergedSubgroups = (yield* mapTask(groupsBySubfolder.values(), subgroups =>
     mergeByFolder(subgroups, depth + 1),
   )).flat()

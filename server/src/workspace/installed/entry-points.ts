@@ -2,7 +2,6 @@
 
 import type { TargetDefinition } from '../../api/target.ts'
 import { folderOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
@@ -221,7 +220,9 @@ function* toTargets(
   )
   // A selected cluster always has its selector in its name, so that a diff still pairs it if another selector is added.
   const isOneCluster = destinations.size <= 1 && ![...destinations].some(isSelectedCluster)
-  const partsByDestination = groupBy(parts, ({ cluster }) => (isOneCluster && destinations.has(cluster) ? '' : cluster))
+  const partsByDestination = Map.groupBy(parts, ({ cluster }) =>
+    isOneCluster && destinations.has(cluster) ? '' : cluster,
+  )
   // Create no target for the cluster that runs Flux or Argo CD if it would only contain the start.
   if (!isOneCluster && !destinations.has('')) partsByDestination.delete('')
   const namespace = entries[0]?.start.definition?.namespace

@@ -3,7 +3,6 @@
 import type { HclParser } from '../../api/hcl.ts'
 import type { TargetDefinition } from '../../api/target.ts'
 import { chartNameOfArchive } from '../../base/archive-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { needsHclParser } from '../../base/terraform-resources.ts'
@@ -64,7 +63,7 @@ export function* findPlans(project: Project, settings: PlanSettings, reuse: Reus
     plans.flatMap(({ releases }) => releases.filter(({ isDisabled }) => !isDisabled)).flatMap(listFolders),
   )
   const adopted = new Set(plans.length > 0 ? settings.entryPoints.filter(isEnabled).flatMap(listReleaseNames) : [])
-  const uses = groupBy(
+  const uses = Map.groupBy(
     plans.flatMap(({ releases }) => [...new Set(releases.flatMap(listValuesPaths))]),
     path => path,
   )

@@ -1,6 +1,5 @@
 /** A new image is the most common change of a pipeline. It is left out of the texts that a diff compares, unless a policy reads it. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { InstallerFiles, InstallPlan, Unknown } from '../../installers/plan.ts'
@@ -14,7 +13,7 @@ const ASSIGNMENT = /(?<![\w.-])([\w.]+)(["']? *[:?]?[:=] *["']?)[\w.:@/+-]+/g
 const READ = /(?<![\w.])(?:([\w.]+)=["']?|[\w.]*(:)|[\w.]*)(?:\$[({]*|\{\{) ?\.?(?:\w+\.)?(\w+)/g
 
 const listReads = memoizeByObject((script: ChartFile) =>
-  groupBy(
+  Map.groupBy(
     [
       ...script
         .text()

@@ -5,7 +5,6 @@
 
 import type { Doubt } from '../../api/doubt.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { GapInput } from '../../cluster/gap.ts'
@@ -194,7 +193,7 @@ function readRepository(
   const hasEvidence = namedUses.some(({ roots }) => roots.length > 0)
   const uses = hasEvidence ? namedUses : [...namedUses, ...listWildcardUses(objects, identifySource)]
   const { votesFor, canHaveRoot } = weighEvidence(uses)
-  const usersByFolder = groupBy(
+  const usersByFolder = Map.groupBy(
     uses.flatMap(({ sourceId, file, path, roots }) =>
       votesFor(sourceId) ? roots.map(root => ({ folder: joinPath(root, path), file })) : [],
     ),
@@ -236,7 +235,7 @@ function findOwnFile(object: KubernetesObject): string {
 
 /** Creates a function that maps all references to a source to one ID: its URL if known, or else its kind and name. */
 function createSourceIdentifier(objects: readonly KubernetesObject[]): (source: Source) => string {
-  const repositoriesByName = groupBy(
+  const repositoriesByName = Map.groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
     object => readObjectName(object).name,
   )
@@ -294,12 +293,12 @@ const isGitUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
  * folders (`roots`) below which that path exists. The files can belong to several repositories, each with its own root.
  */
 function weighEvidence(uses: readonly PathUse[]) {
-  const usesBySource = groupBy(uses, ({ sourceId }) => sourceId)
+  const usesBySource = Map.groupBy(uses, ({ sourceId }) => sourceId)
   // The strongest evidence, called a proof here, is an application whose path contains its own file.
   const proofs = uses.flatMap(({ sourceId, file, path, roots }) =>
     roots.flatMap(root => (isInsideFolder(file, joinPath(root, path)) ? { sourceId, root } : [])),
   )
-  const proofsByRoot = groupBy(proofs, ({ root }) => root)
+  const proofsByRoot = Map.groupBy(proofs, ({ root }) => root)
   const urlsAt = memoize((root: string) => {
     const provedUrls =
       proofsByRoot
@@ -355,7 +354,7 @@ function collectVotes(uses: readonly PathUse[], isKnownToBeLocal: () => boolean)
   const existing = distinctUses.filter(({ roots }) => roots.length > 0)
   const isLikely = existing.length * 2 >= distinctUses.length || existing.some(({ path }) => path.includes('/'))
   const roots = existing.flatMap(use => use.roots)
-  return isLikely || isKnownToBeLocal() ? groupBy(roots, root => root) : undefined
+  return isLikely || isKnownToBeLocal() ? Map.groupBy(roots, root => root) : undefined
 }
 
 /**
@@ -363,7 +362,7 @@ function collectVotes(uses: readonly PathUse[], isKnownToBeLocal: () => boolean)
  * namespace, which a kustomization may only set later.
  */
 function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository, 'inputsOfSource' | 'fluxSourceFor'> {
-  const sourcesByName = groupBy(
+  const sourcesByName = Map.groupBy(
     objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
     source => `${source.kind} ${readObjectName(source).name}`,
   )

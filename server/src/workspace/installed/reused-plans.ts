@@ -14,7 +14,7 @@ interface Reading {
 export function* runInstallerReaders(files: InstallerFiles, reuse: Reuse): Task<readonly InstallPlan[]> {
   const inputs = [files.root, files.hclParser, ...files.files, ...files.chartFolders]
   const last = reuse('installers', inputs, (): { reading?: Reading } => ({}))
-  if (last.reading && [...last.reading.checks.values()].every(isCurrent => isCurrent(files))) return last.reading.plans
+  if (last.reading?.checks.values().every(isCurrent => isCurrent(files))) return last.reading.plans
   const checks: Reading['checks'] = new Map()
   const ask = <T>(key: string, question: (asked: InstallerFiles) => T): T => {
     const answer = question(files)

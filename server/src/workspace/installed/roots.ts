@@ -1,6 +1,5 @@
 /** Summarizes what each root of an entry point reaches, so that a diff can tell which applications a change turns on or off. */
 
-import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deployerKindOf } from '../files/deployers.ts'
 import type { Resource } from '../targets/resource.ts'
@@ -42,7 +41,7 @@ export function toRoot({ start, parts }: Entry): Root {
 }
 
 function listNestedApplications(parts: readonly Part[]): NestedApplication[] {
-  const partsByOwner = groupBy(parts, ({ application }) => application && formatDeployerTitle(application.object))
+  const partsByOwner = Map.groupBy(parts, ({ application }) => application && formatDeployerTitle(application.object))
   return parts.flatMap(parent =>
     parent.applied.resources
       .filter(({ object, optional }) => optional === undefined && deployerKindOf(object))

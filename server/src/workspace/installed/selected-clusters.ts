@@ -3,7 +3,6 @@
  * names are unknown. An application of one selector also reaches the clusters of each narrower selector.
  */
 
-import { groupBy } from '../../base/group-by.ts'
 import { mergeValueLayers } from '../../helm/model/read-values.ts'
 import { createDict, type Dict } from '../../helm/model/value.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -137,6 +136,6 @@ export function withSelectedClusters<Part extends PlacedPart>(partsByCluster: Re
 function keepNarrowestVersions<Part extends PlacedPart>(parts: readonly Part[]): Part[] {
   const identify = ({ application }: Part) =>
     application?.selector && `${application.object.uri} ${application.object.index} ${application.title}`
-  const versions = groupBy(parts, identify)
+  const versions = Map.groupBy(parts, identify)
   return parts.filter(part => !identify(part) || versions.get(identify(part))?.[0]?.cluster === part.cluster)
 }

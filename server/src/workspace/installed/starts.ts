@@ -5,7 +5,6 @@
 
 import type { TargetDefinition } from '../../api/target.ts'
 import { folderOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -60,7 +59,7 @@ export function findStarts(tools: Tools, definitions: readonly TargetDefinition[
       return start.files.length > 0 ? { ...start, definition } : []
     })
   const folders = new Set(Array.from(applicationFiles, path => resolvePath(path, '..')))
-  const plainFilesByFolder = groupBy(
+  const plainFilesByFolder = Map.groupBy(
     project.plainFiles.filter(path => !project.isParked(path)),
     folderOfPath,
   )

@@ -1,7 +1,6 @@
 /** A program can install a chart through a library, as with Pulumi or CDK. Only its words tell what it sets. */
 
 import { isCodeFileName, isProgramFileName } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import { listCodePieces } from '../../installers/commands/code-pieces.ts'
 import { parseJobFile } from '../../installers/commands/job-yaml.ts'
@@ -35,7 +34,7 @@ const listWords = (text: string): string[] => blankCommentLines(text).match(/[\w
 /** Creates a test for the --set arguments that a program has. It matches a.b.c=true, and an object such as { b: { c: True } }. */
 export function createSettingTest(text: string): (argument: string) => boolean {
   const words = listWords(text)
-  const indexes = groupBy(words.keys(), i => words[i])
+  const indexes = Map.groupBy(words.keys(), i => words[i])
   return argument => {
     const [path = '', value] = argument.split('=')
     const [key, parent] = path.split('.').reverse()

@@ -1,6 +1,5 @@
 /** Finds the mistakes for which kustomize certainly rejects a build. */
 
-import { groupBy } from '../../base/group-by.ts'
 import { type Gap, type GapScope, IN_ALL_NAMESPACES, IN_TARGET, remoteSourceOf } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { canDifferInStructure, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
@@ -103,7 +102,7 @@ function findRepeatedResource(kustomization: Kustomization, project: Project): R
   const items = project.kustomizationAt(kustomization.folder)
     ? listPathItems(kustomization, ['resources', 'bases'])
     : []
-  const [repeated] = [...groupBy(items, ({ path }) => path).values()].flatMap(([, second]) =>
+  const [repeated] = [...Map.groupBy(items, ({ path }) => path).values()].flatMap(([, second]) =>
     second && hasObjects(second.path) ? second : [],
   )
   return (
@@ -181,7 +180,7 @@ function findDuplicateObject(resources: readonly Resource[], { object }: Kustomi
   const comparable = resources.filter(
     ({ optional, object }) => optional === undefined && object.changedBy === undefined,
   )
-  const [duplicate] = [...groupBy(comparable, identifyInBuild)].flatMap(([identity, [, second]]) =>
+  const [duplicate] = [...Map.groupBy(comparable, identifyInBuild)].flatMap(([identity, [, second]]) =>
     identity !== undefined && second ? second.object : [],
   )
   return (

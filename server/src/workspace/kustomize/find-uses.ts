@@ -1,5 +1,4 @@
 /** Computes the `KustomizeUse` of each file from the built targets. */
-import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, memoizeUntilDropped } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
@@ -31,7 +30,7 @@ export function findKustomizeUses(project: Project, builtTargets: readonly Targe
       return Array.from(uris, uri => ({ uri, namespace, labels, accounts }))
     })
   })
-  const inclusionsByFile = groupBy(inclusions, ({ uri }) => uri)
+  const inclusionsByFile = Map.groupBy(inclusions, ({ uri }) => uri)
   return memoize(uri => {
     const inclusions = inclusionsByFile.get(uri) ?? []
     const isPatch = project.isPatch(resolvePath(uri))

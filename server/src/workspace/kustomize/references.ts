@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { changeFieldAt, type FieldChange, replaceTexts, textOfField, withTextAt } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -34,7 +33,7 @@ export function createReferenceUpdater(
   const moves = resources.flatMap(resource =>
     [findNamespace(resource), CLUSTER].map(namespace => `${findFirstNamespace(resource)} ${namespace}`),
   )
-  const renamings = { targetsByName: groupBy(earlierNames, ({ key }) => key), moves: new Set(moves), folder }
+  const renamings = { targetsByName: Map.groupBy(earlierNames, ({ key }) => key), moves: new Set(moves), folder }
   return resource => updateReferences(resource, renamings)
 }
 

@@ -8,7 +8,6 @@ import {
   KUSTOMIZATION_FILES,
   toTypedPath,
 } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
@@ -214,7 +213,7 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
     .filter(file => !isScriptFileName(toTypedPath(file)))
     .filter(({ path, unreadReason }) => !isTerraformFile(path) || unreadReason === undefined)
-  const looseFilesByFolder = once(() => groupBy(looseFiles, getFolder))
+  const looseFilesByFolder = once(() => Map.groupBy(looseFiles, getFolder))
   const plainPaths = new Set(
     looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || disabledPaths.has(file.path) ? [] : file.path)),
   )

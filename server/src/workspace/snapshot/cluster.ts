@@ -2,7 +2,6 @@ import type { Analyzer } from '../../analyzers/contract/analyzer.ts'
 import { createDeployedObjects, type DeployedObjects } from '../../analyzers/contract/deployed-objects.ts'
 import { type DetectionSettings, findAnalyzer } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -85,7 +84,7 @@ export const placeInNamespace = (object: KubernetesObject, namespace: string | u
 
 function createAnalyzerView({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
   const objects = policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object)
-  const partitions = once(() => groupBy(objects, object => findPartitionName({ object, analyzer })))
+  const partitions = once(() => Map.groupBy(objects, object => findPartitionName({ object, analyzer })))
   return createDeployedObjects({
     cluster: manifests,
     objects,

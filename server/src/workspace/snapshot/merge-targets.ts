@@ -12,7 +12,7 @@ import type { GroupedTargets, TargetFiles, Targets } from './find-targets.ts'
 
 /** Finds the configured target that reads all files of a discovered one. */
 export const findReader = <T extends TargetFiles>({ files }: TargetFiles, configured: readonly T[]): T | undefined =>
-  configured.find(candidate => [...files].every(path => candidate.files.has(path)))
+  configured.find(candidate => files.isSubsetOf(candidate.files))
 
 /**
  * A configured target takes the place of the discovered targets that it reads, in the lists and in the groups. The order

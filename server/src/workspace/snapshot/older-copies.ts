@@ -1,5 +1,4 @@
 /** Finds the manifests of past releases, which nobody edits any more. */
-import { groupBy } from '../../base/group-by.ts'
 import { runSync } from '../../base/task.ts'
 import { isOlderVersion, parseVersionedPath } from '../../base/versioned-path.ts'
 import type { SourceFile } from '../files/source-file.ts'
@@ -18,7 +17,7 @@ export function createOlderCopyTest({ files, nameOf, targets }: Snapshot): (uri:
     return path ? { file, path, key: path.literals.join('\n') } : []
   })
   const byUri = new Map(versionedFiles.map(copy => [copy.file.uri, copy]))
-  const copiesByPathPattern = groupBy(versionedFiles, ({ key }) => key)
+  const copiesByPathPattern = Map.groupBy(versionedFiles, ({ key }) => key)
   const isApplied = ({ path }: SourceFile) =>
     runSync(targets()).built.some(target => isEntryPoint(target) && target.files.has(path))
   return uri => {

@@ -18,7 +18,7 @@ export function createNamedTargetFinder(snapshot: Snapshot) {
   const { input } = snapshot.settings
   const namedPaths = new Set(input === undefined ? [] : snapshot.settings.namedPaths)
   const isNamed = ({ source, path, files }: NameableTarget) =>
-    input === 'options' || namedPaths.has(path) || (source === 'files' && [...files].some(file => namedPaths.has(file)))
+    input === 'options' || namedPaths.has(path) || (source === 'files' && !files.isDisjointFrom(namedPaths))
   const { built, charts } = runSync(snapshot.targets())
   const namedTargets = built.filter(isNamed)
   const namedCharts = charts.filter(chart => isNamed({ ...chart, source: 'chart' }))

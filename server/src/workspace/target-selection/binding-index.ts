@@ -1,7 +1,6 @@
 /** Indexes the bindings of a target by subject, so that a query does not read thousands that are for other users. */
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -21,7 +20,7 @@ function toSubjectKey({ type, name = '', namespace = '' }: Pick<Participant, 'ty
 const listBindings = memoizeByObject((target: Target) => appliedObjects(target).filter(isBindingObject))
 
 const indexBindings = memoizeByObject((target: Target) =>
-  groupBy(
+  Map.groupBy(
     listBindings(target).flatMap(binding =>
       binding.memo(readDeclaredParticipants).map(subject => ({ binding, key: toSubjectKey(subject) })),
     ),

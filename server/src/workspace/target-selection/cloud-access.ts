@@ -2,7 +2,6 @@
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { CloudIdentity } from '../../cluster/cloud-identities.ts'
@@ -27,7 +26,7 @@ export const isAboutPeople = ({ analyzer, participants }: Query): boolean =>
  */
 export function findSoleCloudTargets(targets: readonly Target[]): Target[] {
   const withAccess = targets.filter(target => listCloudObjects(target).length > 0 && !isTestData(target))
-  return [...groupBy(withAccess, ({ plan }) => plan === undefined).values()].flatMap(([target, ...others]) =>
+  return [...Map.groupBy(withAccess, ({ plan }) => plan === undefined).values()].flatMap(([target, ...others]) =>
     others.length === 0 && !isEntryPoint(target) ? target : [],
   )
 }

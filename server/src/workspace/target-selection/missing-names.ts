@@ -11,7 +11,6 @@
 
 import type { Participant } from '../../analyzers/contract/reads.ts'
 import { isKustomization } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import { prefilter } from '../../base/prefilter.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
@@ -88,8 +87,7 @@ function* findBasesWithOwnAccounts(snapshot: Snapshot, builds: readonly Target[]
 const setsNamespaceOf = (base: Kustomization, { name, namespace = base.namespace }: Participant): boolean =>
   Boolean(name) && base.namespace !== '' && namespace === base.namespace
 
-const includesBase = (outer: Target, base: Target): boolean =>
-  outer !== base && [...base.files].every(path => outer.files.has(path))
+const includesBase = (outer: Target, base: Target): boolean => outer !== base && base.files.isSubsetOf(outer.files)
 
 /**
  * Checks whether a target defines an account or workload, with a namespace. A binding's subject (`isBound`) and a Service
@@ -191,7 +189,7 @@ function enableAccount(target: Target, account: Participant, nameOf: Snapshot['n
 
 /** Lists the paths of a target's disabled files and folders that have an account or workload. */
 export function findPartsWithParticipant(target: Target, participant: Participant): string[] {
-  const resourcesByPart = groupBy(target.resources, ({ optional }) => optional)
+  const resourcesByPart = Map.groupBy(target.resources, ({ optional }) => optional)
   return [...resourcesByPart].flatMap(([part, resources]) => {
     if (part === undefined) return []
     return hasParticipant({ ...target, resources, embedded: [], openParts: [part] }, participant) ? part : []

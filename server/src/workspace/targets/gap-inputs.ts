@@ -1,7 +1,6 @@
 /** Compares the inputs of a gap (a source that could not be read), such as the version and values of a remote chart. */
 
 import { fileNameOfPath } from '../../base/file-names.ts'
-import { groupBy } from '../../base/group-by.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import type { Release, ValuesLayer } from '../../helm/model/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -91,7 +90,7 @@ export function groupInputsByKey(inputs: readonly GapInput[]): Map<string, GapIn
   const leaves = inputs.flatMap(input => leavesOfInput(input).map(({ path }) => ({ path, input })))
   return new Map(
     Array.from(
-      groupBy(leaves, ({ path }) => path),
+      Map.groupBy(leaves, ({ path }) => path),
       ([path, same]) => [path, same.map(({ input }) => input)],
     ),
   )
@@ -138,7 +137,7 @@ function collectValuesByPath(inputs: readonly GapInput[]): Map<string, (Node | s
   )
   return new Map(
     Array.from(
-      groupBy(leaves, ({ path }) => path),
+      Map.groupBy(leaves, ({ path }) => path),
       ([path, leavesAtPath]) => [path, leavesAtPath.map(({ value }) => value)],
     ),
   )

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Branch } from './branches.ts'
 
@@ -14,7 +13,7 @@ interface Literal {
  * place with the same condition, a condition and its negation, and comparisons of one expression with two constants.
  */
 export function createExclusionTest(): (a: Branch, b: Branch) => boolean {
-  const read = memoize((branch: Branch) => groupBy(branch.flatMap(readCondition), ({ expression }) => expression))
+  const read = memoize((branch: Branch) => Map.groupBy(branch.flatMap(readCondition), ({ expression }) => expression))
   return (a, b) =>
     [...read(a)].some(([expression, literals]) =>
       read(b)

@@ -13,7 +13,7 @@ interface Desktop {
 export type Editor = Installation | Desktop
 
 /** The oldest VS Code that package.json supports. */
-const DESKTOP_VERSION = '1.100.3'
+const DESKTOP_VERSION = '1.103.2'
 
 /**
  * Returns VS Code's server with an installed browser, or else VS Code for the desktop. If neither is available, skips the

@@ -15,7 +15,7 @@ interface SuiteBundle {
 
 const here = fileURLToPath(new URL('.', import.meta.url))
 
-/** Not bundled for Node: it loads parts of itself by name. Its main file is an ES module, which VS Code 1.100 loads differently. */
+/** Not bundled for Node: it loads parts of itself by name. Its main file is an ES module, which older versions of VS Code load differently. */
 const mochaForNode = join(root, 'node_modules/mocha/lib/mocha.cjs')
 
 /** The suite as one CommonJS module whose run() is what VS Code calls; the path of its file. */
@@ -28,7 +28,7 @@ export async function bundleSuite({ suite, host, files = {}, into }: SuiteBundle
     bundle: true,
     format: 'cjs',
     platform: web ? 'browser' : 'node',
-    target: 'es2022',
+    target: 'es2024',
     sourcemap: 'inline',
     logLevel: 'warning',
     // Mocha's build for browsers would replace the exports of the whole bundle.

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { appendMore, formatMore } from '../../../base/wording.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -17,7 +16,7 @@ export const repeatedEntryCheck = defineListCheck({
     for (const list of repeatable()) {
       const { path, items, of } = list
       // All items that one pattern covers are one problem.
-      const causes = groupBy(findRedundantItems(list), ({ index, by }) => by ?? index)
+      const causes = Map.groupBy(findRedundantItems(list), ({ index, by }) => by ?? index)
       for (const repeats of causes.values()) {
         const { index, first, by } = repeats[0] as Repetition
         const item = items[index] ?? ''

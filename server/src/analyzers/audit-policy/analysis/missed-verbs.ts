@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { type RequestAttributes, toApiRequest } from '../../../request/model/normalize.ts'
@@ -38,7 +37,7 @@ export function missedVerbFixes(
     return rule && precedesDroppingRule && level !== 'None' ? [{ rule, verb: request.verb }] : []
   })
   if (additions.length < unloggedRequests.length) return []
-  const verbsByRule = [...groupBy(additions, ({ rule }) => rule)].map(([rule, ruleAdditions]) => ({
+  const verbsByRule = [...Map.groupBy(additions, ({ rule }) => rule)].map(([rule, ruleAdditions]) => ({
     rule,
     verbs: [...new Set(ruleAdditions.map(({ verb }) => verb))],
   }))

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { formatIndexRanges } from '../../../base/wording.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
@@ -48,7 +47,7 @@ resources:
   check(policy, { report, version }) {
     if (policy.incomplete) return
     const covering = mapFirstCoveringRules(policy, version)
-    for (const [first, indices] of groupBy(covering.keys(), index => covering.get(index))) {
+    for (const [first, indices] of Map.groupBy(covering.keys(), index => covering.get(index))) {
       const by = policy.rules[first ?? -1]
       const dead = indices.flatMap(index => policy.rules[index] ?? [])
       // A misspelled key widened the rule, and is reported separately.

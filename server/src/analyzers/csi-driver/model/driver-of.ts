@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import type { CheckContext } from '../../contract/context.ts'
@@ -32,4 +31,4 @@ export const readDriverName = ({ root, path }: KubernetesObject): string =>
 
 /** The CSIDrivers by name. Several can have the same name, for different clusters or steps of a rollout. */
 export const driversByName = (objects: readonly KubernetesObject[]): ReadonlyMap<string, KubernetesObject[]> =>
-  groupBy(objects, readDriverName)
+  Map.groupBy(objects, readDriverName)

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import type { Route, Workload } from '../../../cluster/workload.ts'
 import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
@@ -37,7 +36,7 @@ export type BlockedRoutes = (
 export function createBlockedRoutes(clusterContext: EvaluationContext): BlockedRoutes {
   const foundIn = memoizeByObject((areTogether: AreTogether) =>
     memoize((namespace: string) =>
-      groupBy(findBlockedRoutesIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
+      Map.groupBy(findBlockedRoutesIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
     ),
   )
   return ({ object, areTogether }, namespace) =>
@@ -85,7 +84,7 @@ function findBlockedRoutesIn(
     seenKeys.add(key)
     return [{ ...routeTarget, by: blamedPolicy, isOpenInside }]
   })
-  const groups = groupBy(blockedTargets, ({ by: blamedPolicy, route, backend, isOpenInside }) =>
+  const groups = Map.groupBy(blockedTargets, ({ by: blamedPolicy, route, backend, isOpenInside }) =>
     [blamedPolicy.number, isOpenInside, route.kind, route.name, backend.service].join(),
   )
   return [...groups.values()].flatMap(group =>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { canDifferForPolicies, hasUnknownChanges } from '../../../objects/object.ts'
@@ -75,7 +74,7 @@ export function namespaceCoverage(
     workload => !canDifferForPolicies(workload.object) && !hasUnknownChanges(workload.object) && !isHook(workload),
   )
   // Generated install files repeat the workloads.
-  const copiesPerWorkload = [...groupBy(checkedWorkloads, ({ kind, name }) => `${kind} ${name}`).values()]
+  const copiesPerWorkload = [...Map.groupBy(checkedWorkloads, ({ kind, name }) => `${kind} ${name}`).values()]
   const listUnprotected = (direction: Direction) =>
     copiesPerWorkload.flatMap(
       workloadCopies =>

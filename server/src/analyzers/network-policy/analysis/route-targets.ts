@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { ANY_NAMESPACE } from '../../../cluster/read-caller.ts'
 import type { Backend, Route, Service, ServicePort, Workload } from '../../../cluster/workload.ts'
@@ -28,7 +27,7 @@ export function listRouteTargets(namespace: string, { cluster, lookup }: Evaluat
   const services = cluster
     .servicesIn(namespace)
     .filter(service => !service.incomplete && isFinalObject(service.object) && service.selector.size > 0)
-  const servicesByName = groupBy(services, ({ name }) => name)
+  const servicesByName = Map.groupBy(services, ({ name }) => name)
   const findServicesBySelector = indexByLabels(services, ({ metadata }) => metadata.labels)
   return routeBackends.flatMap(({ route, backend }) => {
     const targetsOf = (pods: readonly Workload[], portMapping: Forwarding): RouteTarget[] =>
@@ -77,7 +76,7 @@ function groupBackendsByNamespace({ routes, services }: ManifestIndex) {
     ({ type, namespace, name }) =>
       type === 'LoadBalancer' || (type === 'NodePort' && !routedServiceKeys.has(`${namespace}/${name}`)),
   )
-  return groupBy(
+  return Map.groupBy(
     [...routes, ...exposedServices.map(routeFromOutside)]
       .filter(({ incomplete, gateways, object }) => !incomplete && !object.document.template && gateways?.length !== 0)
       .flatMap(route => route.backends.map(backend => ({ route, backend }))),

@@ -1,7 +1,6 @@
 /** Lists the peers that a pod can connect with in one version (before or after the change). */
 import type { AllowedPeers } from '../../../api/diff.ts'
 import type { PortRange } from '../../../api/explanation.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
 import { joinPortRanges } from '../../shared/port-ranges.ts'
@@ -153,7 +152,7 @@ function splitOffPorts(link: Link, ports: PortSet<unknown>): Link[] {
  * such as "every pod in shop".
  */
 function groupAllowedPeers(links: readonly Link[], { namer, standIns }: View): AllowedPeers[] {
-  return [...groupBy(links, ({ portsKey, gap: unknownFacts }) => `${portsKey} ${unknownFacts}`).values()].flatMap(
+  return [...Map.groupBy(links, ({ portsKey, gap: unknownFacts }) => `${portsKey} ${unknownFacts}`).values()].flatMap(
     similarLinks => {
       const [{ ports, gap: unknownFacts }] = similarLinks as [Link]
       const addresses = similarLinks.flatMap(link => link.addresses)

@@ -2,7 +2,6 @@
 import type { BrokenCall } from '../../../api/diff.ts'
 import type { PortRange } from '../../../api/explanation.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import { listConfiguredCalls, listConnectionsOfCall } from '../analysis/configured-calls.ts'
@@ -41,5 +40,5 @@ function groupCallsByClient(cluster: ManifestIndex) {
     const ofCall = listConnectionsOfCall(call, cluster).map(({ to, port }) => ({ ...call, to, port }))
     return ofCall.some(({ to }) => to === call.client) ? [] : ofCall
   })
-  return groupBy(connections, ({ client }) => client)
+  return Map.groupBy(connections, ({ client }) => client)
 }

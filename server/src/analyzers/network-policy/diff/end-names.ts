@@ -1,5 +1,4 @@
 import type { AllowedPeers, ConnectionEnd } from '../../../api/diff.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { joinShortList, unquoted } from '../../shared/quoting.ts'
 import { type AddressGroup, joinIpRanges } from '../analysis/address-groups.ts'
@@ -22,9 +21,9 @@ export interface PodNamer {
 export function createPodNamer(everyMember: readonly Member[]): PodNamer {
   // A pod with hostNetwork counts as its node, so it is not an exception to "every pod".
   const podNetworkMembers = everyMember.filter(({ pod }) => !pod.hostNetwork)
-  const byNamespace = groupBy(podNetworkMembers, ({ pod }) => pod.namespace)
+  const byNamespace = Map.groupBy(podNetworkMembers, ({ pod }) => pod.namespace)
   const nameByNamespace = (members: readonly Member[], allowsExceptions: boolean): PeerName[] =>
-    [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, includedPods]) => {
+    [...Map.groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, includedPods]) => {
       const exclusions = without(byNamespace.get(namespace) ?? [], includedPods)
       // The placeholder without labels represents the namespace's unknown pods. The namespace "" is any other
       // namespace.

@@ -5,7 +5,6 @@
  * For example, a namespace has the workloads web, cart and db, and its only policy selects db and denies all ingress.
  * Then web and cart are in one class, and db is in another. A workload that the change adds gets its own class.
  */
-import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { mapVersions, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
@@ -80,7 +79,7 @@ export function buildEndClasses(
     ...pairWorkloads(workloads),
     ...placeholders.map(placeholder => pairPlaceholder(placeholder, versions, standIns)),
   ]
-  const podsByKey = groupBy(classifyPairs(pairs, versions, requestedEnds), ({ key }) => key)
+  const podsByKey = Map.groupBy(classifyPairs(pairs, versions, requestedEnds), ({ key }) => key)
   return Array.from(podsByKey.values(), equivalentPods => createEndClass(equivalentPods, versions))
 }
 

@@ -5,7 +5,6 @@
 
 import type { DiffPort } from '../../../api/diff.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { ContainerPort } from '../../../cluster/workload.ts'
 import { HIGHEST, joinPortRanges, PROTOCOLS } from '../../shared/port-ranges.ts'
 import { isPortName } from '../analysis/named-ports.ts'
@@ -40,7 +39,7 @@ export const PORT_NUMBERS = "the numbers of the pods' named ports"
 export function createStandIns(policies: readonly IndexedPolicy[], usedPorts: readonly { port: number }[]): StandIns {
   const items = policies.flatMap(({ policy }) => allPolicyRules(policy).flatMap(({ ports }) => ports))
   const names = [
-    ...groupBy(
+    ...Map.groupBy(
       items.filter(({ port }) => typeof port === 'string' && isPortName(port)),
       ({ port }) => String(port),
     ),

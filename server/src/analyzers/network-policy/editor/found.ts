@@ -67,7 +67,7 @@ export function describeNamespaceMatches(
   )
   if (matchingNames.length > 0)
     return formatMatchesInFiles(matchingNames.map(name => `namespace ${quoteIfNeeded(name)}`))
-  return [...cluster.namespaces.values()].some(({ incomplete }) => incomplete)
+  return cluster.namespaces.values().some(({ incomplete }) => incomplete)
     ? undefined
     : formatMatchesInFiles(['no namespace'])
 }

@@ -1,7 +1,6 @@
 /** Lists the suggestions for the source, destination and port fields of the editor's request form. */
 
 import type { Connection, End } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { formatEnd } from '../../../request/line/connection.ts'
@@ -105,7 +104,7 @@ function listPortValues(
     ...listDestinationPorts(to, cluster),
     ...policies.flatMap(listPorts),
   ]
-  const portsByText = groupBy(ports, formatRequestPort)
+  const portsByText = Map.groupBy(ports, formatRequestPort)
   return Array.from(portsByText, ([text, equalPorts]) => {
     // Policies only see the pod's port, but people know that of the Service.
     const forwarded = equalPorts.find(

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { EMPTY_CLUSTER, type ManifestIndex } from '../../../cluster/cluster.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
@@ -72,7 +71,7 @@ export interface PolicyIndex {
 export function policiesByNamespace(
   objects: readonly KubernetesObject[],
 ): (namespace: string) => readonly KubernetesObject[] {
-  const groups = groupBy(objects, partitionOf)
+  const groups = Map.groupBy(objects, partitionOf)
   const open = [...groups].flatMap(([namespace, group]) => (hasPlaceholder(namespace) ? group : []))
   return key => [...(groups.get(key) ?? []), ...(key === OTHER_KINDS || hasPlaceholder(key) ? [] : open)]
 }
@@ -163,7 +162,7 @@ const hasOpenTypes = ({ root }: KubernetesObject, { policyTypes }: NetworkPolicy
   isTemplateOutputAt(root, 'spec', 'policyTypes') ||
   (policyTypes.length === 0 && (isTemplateOutputAt(root, 'spec') || isTemplateOutputAt(root, 'spec', 'egress')))
 
-const hasPlaceholders = (labels: Labels): boolean => [...labels.values()].some(hasPlaceholder)
+const hasPlaceholders = (labels: Labels): boolean => labels.values().some(hasPlaceholder)
 
 /** The labels that a pod certainly needs. */
 const knownLabels = ({ policy: { podSelector } }: IndexedPolicy): Labels =>

@@ -3,7 +3,6 @@
  * tier.
  */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
 import { allHold, type Condition, holdsOnlyIf } from '../../contract/truth.ts'
@@ -67,7 +66,7 @@ function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
       mayPass: [],
     }
   // No isolating policy certainly selects the pod, so consider each as the only one that does.
-  const matchesByPolicy = groupBy(matched.filter(isMatching), policyOf)
+  const matchesByPolicy = Map.groupBy(matched.filter(isMatching), policyOf)
   const isolatedPorts = policies.flatMap(selectedPolicy =>
     selectedPolicy.isolates
       ? isolatedBy(selectedPolicy, [...certainMatches, ...(matchesByPolicy.get(selectedPolicy.indexed) ?? [])])
@@ -87,8 +86,8 @@ function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
 function decideInOrder({ matched }: TierInput): TierDecision {
   const decidingMatches: Match[] = []
   let undecidedPorts = EVERY_PORT
-  for (const samePriorityMatches of groupBy(matched, match => priorityOfPolicy(policyOf(match))).values()) {
-    const earliestMatches = [...groupBy(samePriorityMatches, policyOf).values()].flatMap(policyMatches =>
+  for (const samePriorityMatches of Map.groupBy(matched, match => priorityOfPolicy(policyOf(match))).values()) {
+    const earliestMatches = [...Map.groupBy(samePriorityMatches, policyOf).values()].flatMap(policyMatches =>
       firstMatches(policyMatches, undecidedPorts),
     )
     decidingMatches.push(...earliestMatches.flatMap(match => withTies(match, earliestMatches)))

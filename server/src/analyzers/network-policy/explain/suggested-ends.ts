@@ -1,6 +1,5 @@
 import type { Connection, ConnectionRequest, End, HostEnd } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { findWorkloadOfPod, listWorkloadsWithLabels } from '../../../cluster/find-workload.ts'
@@ -179,7 +178,7 @@ function describeHost({ host, isAbsolute }: HostEnd): string {
 const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
 
 function formatCandidates(placed: readonly End[]): string {
-  const named = groupBy(placed, end => namespaceOfEnd(end) ?? '')
+  const named = Map.groupBy(placed, end => namespaceOfEnd(end) ?? '')
   const parts = Array.from(named, ([namespace, ends]) => {
     const names = ends.map(end => nameOfEnd(end) ?? formatLabelsPhrase(end))
     return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${formatNamespaceName(namespace)}`

@@ -9,7 +9,6 @@ import type {
   WorkloadElsewhere,
 } from '../../../api/reach.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { formatIpRange } from '../../../kubernetes/ip-ranges.ts'
 import { joinPortRanges } from '../../shared/port-ranges.ts'
@@ -73,7 +72,7 @@ function mergeInstallations<Item extends { installations: string[] }>(
   items: readonly Keyed<Item>[],
   mergeFields: (alike: readonly Item[]) => Partial<Item> = () => ({}),
 ): Item[] {
-  return [...groupBy(items, ({ key }) => key).values()].flatMap(group => {
+  return [...Map.groupBy(items, ({ key }) => key).values()].flatMap(group => {
     const alike = group.map(({ item }) => item)
     const installations = [...new Set(alike.flatMap(item => item.installations))]
     return alike.slice(0, 1).map(first => ({ ...first, installations, ...mergeFields(alike) }))
@@ -153,7 +152,10 @@ function listExtraAddressPairs(
     const extra = listAddressParts(comparison, end, direction)
       .filter(({ verdict }) => !(isMissing && isUnrestricted(verdict[direction === 'to' ? 'egress' : 'ingress'])))
       .flatMap(part => findExtraPorts(part.verdict, part.otherVerdict).map(ports => ({ part, ports })))
-    const groups = groupBy(extra, ({ part, ports }) => `${labelOf(ports)} ${part.range ? '' : part.addresses.title}`)
+    const groups = Map.groupBy(
+      extra,
+      ({ part, ports }) => `${labelOf(ports)} ${part.range ? '' : part.addresses.title}`,
+    )
     return [...groups.values()].flatMap(alike => {
       const addresses = toPeer(toAddressEnd(alike.map(({ part }) => part)))
       const ends = direction === 'to' ? { from: peer, to: addresses } : { from: addresses, to: peer }
@@ -179,10 +181,13 @@ const labelOf = memoizeByObject((ports: PortDifference): string => `${ports.key}
 function mergePairs(pairs: readonly ExtraPair[]): ExtraPair[][] {
   let count = 0
   const numberOf = memoize((_: Peer) => count++)
-  const byLabel = groupBy(pairs, ({ from, to, ports }) => `${from[0]?.item.type} ${to[0]?.item.type} ${labelOf(ports)}`)
+  const byLabel = Map.groupBy(
+    pairs,
+    ({ from, to, ports }) => `${from[0]?.item.type} ${to[0]?.item.type} ${labelOf(ports)}`,
+  )
   return [...byLabel.values()].flatMap(alike => {
-    const byDestination = groupBy(alike, ({ to }) => to).values()
-    const bySources = groupBy(byDestination, list => list.map(({ from }) => numberOf(from)).join())
+    const byDestination = Map.groupBy(alike, ({ to }) => to).values()
+    const bySources = Map.groupBy(byDestination, list => list.map(({ from }) => numberOf(from)).join())
     return Array.from(bySources.values(), lists => lists.flat())
   })
 }

@@ -2,7 +2,6 @@
 
 import type { Reach, ReachAddresses, ReachVerdict } from '../../../api/reach.ts'
 import { compareAscending } from '../../../base/compare.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { parseIp } from '../../../kubernetes/ip.ts'
 import type { IpRange } from '../../../kubernetes/ip-ranges.ts'
@@ -39,7 +38,7 @@ export function classifyEnds({ ends }: Reach, comparisons: readonly Comparison[]
     const end = counterparts[i]?.end
     return end === undefined ? '' : (otherList.ends[end]?.group ?? `class ${unlisted?.classOf(end)}`)
   }
-  const classes = groupBy(ends.keys(), i =>
+  const classes = Map.groupBy(ends.keys(), i =>
     [ends[i]?.group, ...comparisons.map(comparison => groupIn(comparison, i))].join(),
   )
   return Array.from(classes.values(), ([first = 0, ...rest]) => [first, ...rest])
@@ -115,7 +114,7 @@ export function listAddressParts(comparison: Comparison, end: number, direction:
   }
   const byName = new Map(otherAddresses.map(({ title, verdict }) => [title, otherVerdicts[verdict]]))
   const getNamedEnds = once(() =>
-    groupBy(list.probe ? listNamedEndsOf(list.probe, end, side) : [], ({ title }) => title),
+    Map.groupBy(list.probe ? listNamedEndsOf(list.probe, end, side) : [], ({ title }) => title),
   )
   function probeName(name: string): ReachVerdict | undefined {
     const [named] = getNamedEnds().get(name) ?? []

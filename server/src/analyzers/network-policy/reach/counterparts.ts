@@ -1,7 +1,6 @@
 /** Finds the ends of one installation's list in the list of another. */
 
 import type { ReachEnd, ReachWorkload } from '../../../api/reach.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { resolveNamespace } from '../explain/resolve-ends.ts'
@@ -25,7 +24,7 @@ export function findCounterparts(
   const workloads = matchWorkloads(list.ends, otherList.ends)
   const movedPods = list.probe && otherList.probe ? moveSelectorPods(list.probe, otherList.probe, workloads) : []
   const listedPods = new Map(otherList.probe?.pods.flatMap((pod, i) => (pod.workload ? [] : [[keyOfPod(pod), i]])))
-  const bySource = groupBy(list.ends.filter(isWorkload), sourceOf)
+  const bySource = Map.groupBy(list.ends.filter(isWorkload), sourceOf)
   const furtherPods: PodEndpoint[] = []
   const counterparts = list.ends.map((end, i): Counterpart => {
     const pod = movedPods[i]
@@ -50,7 +49,7 @@ function moveSelectorPods(
   otherProbe: Probe,
   workloads: ReadonlyMap<number, number>,
 ): (PodEndpoint | undefined)[] {
-  const movesByNamespace = groupBy(workloads, ([i]) => probe.pods[i]?.namespace)
+  const movesByNamespace = Map.groupBy(workloads, ([i]) => probe.pods[i]?.namespace)
   const findNamespace = memoize((namespace: string) => {
     const destinations = (movesByNamespace.get(namespace) ?? []).flatMap(([, j]) => otherProbe.pods[j]?.namespace ?? [])
     return destinations.includes(namespace) ? namespace : (destinations[0] ?? namespace)
@@ -90,7 +89,7 @@ function matchWorkloads(ends: readonly ReachEnd[], otherEnds: readonly ReachEnd[
   const matches = new Map<number, number>()
   for (const keyOf of WORKLOAD_KEYS) {
     const groupRemaining = (allEnds: readonly ReachEnd[], matched: ReadonlySet<number>) =>
-      groupBy(
+      Map.groupBy(
         allEnds.flatMap((end, index) => (isWorkload(end) && !matched.has(index) ? { end, index } : [])),
         ({ end }) => keyOf(end),
       )

@@ -1,7 +1,6 @@
 /** Marks the connections of a list that other installations deny. */
 
 import type { DenialElsewhere, Reach, ReachEnd, ReachVerdict, ReachWorkload } from '../../../api/reach.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { joinPortRanges } from '../../shared/port-ranges.ts'
 import { joinIpRanges } from '../analysis/address-groups.ts'
@@ -93,7 +92,9 @@ function createVerdictMarker(verdicts: ReachVerdict[]): MarkVerdict {
     const key = denials.map(denial => `${denial.name} ${keyOf(denial)}`).join('\n')
     const known = copiesOf(verdict).get(key)
     if (known !== undefined) return known
-    const deniedElsewhere = [...groupBy(denials, keyOf).values()].flatMap(alike => toDenialElsewhere(verdict, alike))
+    const deniedElsewhere = [...Map.groupBy(denials, keyOf).values()].flatMap(alike =>
+      toDenialElsewhere(verdict, alike),
+    )
     copiesOf(verdict).set(key, verdicts.length)
     return verdicts.push({ ...verdict, deniedElsewhere }) - 1
   }
@@ -120,7 +121,7 @@ function markOutside(
   const mark = (direction: Direction) => {
     const compared = comparisons.map(comparison => ({
       name: comparison.name,
-      parts: groupBy(listAddressParts(comparison, index, direction), ({ addresses }) => addresses),
+      parts: Map.groupBy(listAddressParts(comparison, index, direction), ({ addresses }) => addresses),
     }))
     return end.outside[direction].map(addresses => {
       const denials = compared.flatMap(({ name, parts }) => listAddressDenials(name, parts.get(addresses) ?? []))
@@ -136,7 +137,7 @@ function listAddressDenials(name: string, parts: readonly AddressPart[]): Denial
   const denied = parts.flatMap(({ verdict, otherVerdict, range }) =>
     findDeniedPorts(verdict, otherVerdict).map(ports => ({ ports, range })),
   )
-  return [...groupBy(denied, ({ ports }) => ports.key).values()].flatMap(alike => {
+  return [...Map.groupBy(denied, ({ ports }) => ports.key).values()].flatMap(alike => {
     const ranges = joinIpRanges(alike.flatMap(({ range }) => range ?? []))
     const addresses = alike.length < parts.length ? formatAddresses(ranges) : undefined
     return alike.slice(0, 1).map(({ ports }) => ({ name, addresses, ...ports }))

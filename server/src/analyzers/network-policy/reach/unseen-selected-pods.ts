@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import type { Task } from '../../../base/task.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
@@ -32,7 +31,7 @@ export function* findUnseenSelectedPods(
 ): Task<UnseenSelectedPod[]> {
   // Selectors may ignore a pod with hostNetwork, but its labels still show which workload the policy is for.
   const labeledPods = workloadPods.map(pod => (pod.hostNetwork ? { ...pod, hostNetwork: false } : pod))
-  const podsByNamespace = groupBy(labeledPods, ({ namespace }) => namespace)
+  const podsByNamespace = Map.groupBy(labeledPods, ({ namespace }) => namespace)
   const placeholdersByKey = new Map<string, UnseenSelectedPod>()
   for (const indexed of policies.filter(hasKnownSelector)) {
     const { namespace, api } = indexed
@@ -54,7 +53,7 @@ const hasKnownSelector = ({ namespace, policy }: IndexedPolicy): boolean =>
 
 /** Retitles "every pod in shop" as "other pods in shop" if the namespace also has more specific placeholders. */
 function renameCatchAlls(selectedEnds: readonly UnseenSelectedPod[]): UnseenSelectedPod[] {
-  const byNamespace = groupBy(selectedEnds, ({ pod }) => pod.namespace)
+  const byNamespace = Map.groupBy(selectedEnds, ({ pod }) => pod.namespace)
   return selectedEnds.map(({ pod, indexed }) => {
     const hasNeighbors = (byNamespace.get(pod.namespace)?.length ?? 0) > 1
     if (!hasNeighbors || !selectsAll(indexed.policy.podSelector)) return { pod, indexed }

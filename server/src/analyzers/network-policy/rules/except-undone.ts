@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
@@ -72,7 +71,7 @@ ingress:
           const isDeliberate = !by?.policy && by?.peer?.ipBlock?.cidr === exclusion.what
           return by && !isDeliberate ? [{ ...exclusion, by }] : []
         })
-      for (const [by, same] of groupBy(undone, undoneExclusion => undoneExclusion.by)) {
+      for (const [by, same] of Map.groupBy(undone, undoneExclusion => undoneExclusion.by)) {
         if (!same[0]) continue
         const { at, word, range } = same[0]
         const what = joinShortList(

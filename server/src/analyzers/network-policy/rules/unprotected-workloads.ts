@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { isFinalObject, isSameObject } from '../../../objects/object.ts'
@@ -118,7 +117,7 @@ function reportUnprotectedWorkloads(
     direction => coverage[direction].some(pod => needsPolicy(pod, direction)) && isIsolationExpected(direction),
   )
   if (unprotectedDirections.length === 0) return
-  const directionsByWorkloads = groupBy(
+  const directionsByWorkloads = Map.groupBy(
     unprotectedDirections,
     direction =>
       `${coverage[direction].length} of ${coverage.total} workloads in these files (${namesOf(coverage[direction])})`,

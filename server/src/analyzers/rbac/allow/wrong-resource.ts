@@ -4,7 +4,6 @@
  */
 
 import type { GrantedRule } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { quotedAnd } from '../../../base/wording.ts'
 import { findGroupAbsence, formatApiGroupPhrase } from '../../../kubernetes/api-groups.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
@@ -52,7 +51,7 @@ export function findResourceCorrections(
   const causes = permissions.flatMap(permission => mistakes.find(mistake => isMeantFor(mistake, permission)) ?? [])
   if (causes.length < permissions.length) return []
   const corrections = Array.from(
-    groupBy(causes, ({ rule }) => rule).values(),
+    Map.groupBy(causes, ({ rule }) => rule).values(),
     ([cause]) => cause && correctRule(cause, mistakes, context.version),
   )
   return corrections.every(correction => correction !== undefined) ? corrections : []

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { patternsForResource } from '../evaluate/match.ts'
@@ -25,7 +24,7 @@ export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
  */
 export function createCoveringRuleFinder(rules: readonly PolicyRule[]) {
   const entries = rules.flatMap(rule => Array.from(new Set(rule.resources), pattern => ({ pattern, rule })))
-  const byPattern = groupBy(entries, ({ pattern }) => pattern)
+  const byPattern = Map.groupBy(entries, ({ pattern }) => pattern)
   return (rule: PolicyRule, isAccepted: (coveringRule: PolicyRule) => boolean): PolicyRule | undefined => {
     const covers = (candidate: PolicyRule) => roleRuleCovers(candidate, rule) && isAccepted(candidate)
     if (rule.nonResourceURLs.length > 0) return rules.find(covers)

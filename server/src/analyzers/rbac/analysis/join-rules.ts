@@ -1,5 +1,4 @@
 import type { GrantedRule } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { RuleList } from '../model/model.ts'
 
 const LISTS: readonly RuleList[] = ['verbs', 'resourceNames', 'resources', 'nonResourceURLs']
@@ -12,7 +11,7 @@ export const joinGrantedRules = (rules: readonly GrantedRule[]): GrantedRule[] =
 
 function joinList(rules: GrantedRule[], list: RuleList): GrantedRule[] {
   // A rule without names is for all names.
-  const groups = groupBy(rules, rule => JSON.stringify({ ...rule, [list]: rule[list] === undefined }))
+  const groups = Map.groupBy(rules, rule => JSON.stringify({ ...rule, [list]: rule[list] === undefined }))
   return Array.from(groups.values(), same => {
     const [first = {}] = same
     return first[list] ? { ...first, [list]: [...new Set(same.flatMap(rule => rule[list] ?? []))] } : first

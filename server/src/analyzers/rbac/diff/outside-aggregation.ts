@@ -1,6 +1,5 @@
 /** Models ClusterRoles that are aggregated into a role outside the files. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { mapVersions, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
@@ -30,7 +29,7 @@ export function groupOutsideGrants(indexes: Versions<RbacIndex>): Versions<Reado
         }),
       ),
     )
-    return groupBy(grants, ({ holder }) => holder)
+    return Map.groupBy(grants, ({ holder }) => holder)
   })
 }
 

@@ -1,6 +1,5 @@
 /** Finds the bindings that a user has because EKS gives them policies, groups or another name. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import type { CloudIdentity } from '../../../cluster/cloud-identities.ts'
 import { isNameOfIdentity, mayBeNameOfIdentity } from '../../../cluster/cloud-identities.ts'
 import type { Path } from '../../../yaml/path.ts'
@@ -39,7 +38,7 @@ export function listCloudSubjects(
     identities.length > 0
       ? identities
       : index.cloudIdentities.filter(identity => mayBeNameOfIdentity(user ?? '', identity))
-  const byPrincipal = Array.from(groupBy(candidates, ({ principal }) => principal).values(), same =>
+  const byPrincipal = Array.from(Map.groupBy(candidates, ({ principal }) => principal).values(), same =>
     same.flatMap(identity => listSubjectsOfIdentity(identity, index)).map(withMembership),
   )
   const identify = ({ binding }: MatchedSubject) => `${binding.namespace} ${index.roleOf(binding).title}`

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize, once } from '../../../base/memoize.ts'
 import type { CloudIdentity } from '../../../cluster/cloud-identities.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
@@ -158,9 +157,9 @@ export function indexRbac(
   const subjects = once(() => indexSubjects(bindings().filter(({ cloudGrant }) => !cloudGrant)))
   const order = once(() => new Map(bindings().map((binding, number) => [binding, number])))
   const rolesByName = new Map(roles.map(role => [role.model.metadata.name, role]))
-  const objectsByDocument = once(() => groupBy(locatedObjects(), ({ object }) => object.outer))
+  const objectsByDocument = once(() => Map.groupBy(locatedObjects(), ({ object }) => object.outer))
   const bindingsByRole = once(() =>
-    groupBy(
+    Map.groupBy(
       bindings().filter(({ cloudGrant }) => !cloudGrant),
       ({ model, namespace }) => roleKey(model.roleRef, namespace),
     ),

@@ -4,7 +4,6 @@
  */
 import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { RequestBody } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { cutList, listAnd } from '../../../base/wording.ts'
 import { joinSubresource } from '../../../kubernetes/resources.ts'
@@ -70,7 +69,7 @@ function explainEscalation(
   object: KubernetesObject,
 ): ExplanationDraft {
   const user = quoteIfNeeded(bypass.user ?? '')
-  const missingByResource = [...groupBy(missing, formatTarget).values()]
+  const missingByResource = [...Map.groupBy(missing, formatTarget).values()]
   const { shown: listedPermissions, more: omittedText } = cutList(missingByResource, { most: DISPLAY_LIMITS.names })
   const missingText = [
     ...listedPermissions.map(formatNeededRequests),

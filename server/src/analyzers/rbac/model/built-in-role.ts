@@ -1,6 +1,5 @@
 /** Recognizes RoleBindings that name a built-in Role outside of its namespace. Such a binding grants nothing. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { once } from '../../../base/memoize.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { NEWEST } from '../../../kubernetes/version.ts'
@@ -13,7 +12,7 @@ const builtInRolesByName = once(() => {
   const roles = [...defaultRolesAt(NEWEST).values()].flatMap(({ model }) =>
     model.kind === 'Role' ? model.metadata : [],
   )
-  return groupBy(roles, ({ name }) => name)
+  return Map.groupBy(roles, ({ name }) => name)
 })
 
 /** The namespaces that have the built-in Role of a binding. Returns [] if the binding is in one of them, or may be. */

@@ -1,7 +1,6 @@
 /** Lists who is cluster-admin, who can become it, and who may. */
 
 import type { AdminStep } from '../../../api/permissions.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { moveToFront } from '../../../base/move-to-front.ts'
 import type { ManifestIndex } from '../../../cluster/cluster.ts'
@@ -85,7 +84,7 @@ function describeBestRemoval(paths: readonly AdminPath[], graph: PathGraph): str
       .flatMap(({ step }): Grant[] => step.permissions.map(({ grant }) => grant))
       .flatMap(({ bound }) => bound?.binding ?? [])
   const uses = paths.flatMap(path => Array.from(new Set(listBindings(path)), binding => ({ binding, path })))
-  const candidates = [...groupBy(uses, ({ binding }) => binding)].sort(([, a], [, b]) => b.length - a.length)
+  const candidates = [...Map.groupBy(uses, ({ binding }) => binding)].sort(([, a], [, b]) => b.length - a.length)
   let best = { title: '', count: 1 }
   // Only the subjects whose path has a binding can lose it.
   for (const [binding, bindingUses] of candidates.slice(0, INPUT_LIMITS.alternatives)) {

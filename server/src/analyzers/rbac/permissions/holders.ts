@@ -1,6 +1,5 @@
 import { formatHolderName } from '../../../api/answer-notes.ts'
 import type { ApiRequest } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import type { GrantingRule } from '../../../kubernetes/rule-number.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
@@ -45,7 +44,7 @@ function holdersOfRequest(asked: ApiRequest, context: CheckContext, index: RbacI
 }
 
 function isAmong(known: readonly Draft[], { namespace }: RequestAttributes): (holder: Draft) => boolean {
-  const bySubject = groupBy(known, formatHolderName)
+  const bySubject = Map.groupBy(known, formatHolderName)
   return holder =>
     bySubject.get(formatHolderName(holder))?.some(knownHolder => covers(knownHolder, holder, namespace)) ?? false
 }
@@ -138,7 +137,7 @@ function holdersOfAttributes(request: RequestAttributes, context: CheckContext, 
   const additionalPermission = findAdditionalPermission(request, context)
   if (!additionalPermission) return draft
   const additionalDraft = holdersOfVerb(additionalPermission.asked, index)
-  const additionalGrantsByHolder = groupBy(additionalDraft.holders, formatHolderName)
+  const additionalGrantsByHolder = Map.groupBy(additionalDraft.holders, formatHolderName)
   const holders = draft.holders.flatMap(holder => {
     const furtherGrants = additionalGrantsByHolder.get(formatHolderName(holder)) ?? []
     if (furtherGrants.some(furtherGrant => covers(furtherGrant, holder, request.namespace))) return [holder]

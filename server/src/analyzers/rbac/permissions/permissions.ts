@@ -1,5 +1,4 @@
 import type { Action, Permission } from '../../../api/permissions.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { formatMore, listAnd } from '../../../base/wording.ts'
 import { createGrantingRule, type GrantingRule } from '../../../kubernetes/rule-number.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
@@ -51,7 +50,7 @@ export function listUserPermissions(
 /** "Group system:authenticated has ClusterRole system:discovery and ClusterRole system:basic-user" */
 export const formatDefaultGrants = (grants: readonly DefaultGrant[]): string[] =>
   Array.from(
-    groupBy(grants, ({ subject }) => subject),
+    Map.groupBy(grants, ({ subject }) => subject),
     ([subject, subjectGrants]) => `${subject} has ${listAnd(subjectGrants.map(({ role }) => role))}`,
   )
 

@@ -70,7 +70,7 @@ export function createOneSidedPodsTest(context: Context): NonNullable<Compared['
 }
 
 const canOwn = (owner: Owner, pods: UnseenPods, fits = (value: string, name: string) => value === name): boolean =>
-  ['', pods.namespace].includes(owner.namespace) && [...pods.labels.values()].some(value => fits(value, owner.name))
+  ['', pods.namespace].includes(owner.namespace) && pods.labels.values().some(value => fits(value, owner.name))
 
 /** The chart "shop" may name some of its pods "shop-worker". */
 const isNameOrComponent = (value: string, name: string): boolean => `${value}-`.startsWith(`${name}-`)

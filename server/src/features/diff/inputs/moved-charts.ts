@@ -1,6 +1,5 @@
 /** A chart whose folder was renamed is still the same chart, and its files are compared with their earlier versions. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { mapVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
 import { type ChartCounterpart, listPackagedFiles } from '../../../workspace/charts/changed-statements.ts'
@@ -15,7 +14,10 @@ const findMovedFolders = memoizeByObject((snapshots: Versions<Snapshot>): Versio
     [...charts[version].folders].filter(folder => folder !== '' && !charts[otherVersion(version)].folders.has(folder)),
   )
   return mapVersions(version => {
-    const byName = groupBy(ownFolders[otherVersion(version)], folder => charts[otherVersion(version)].at(folder)?.name)
+    const byName = Map.groupBy(
+      ownFolders[otherVersion(version)],
+      folder => charts[otherVersion(version)].at(folder)?.name,
+    )
     return new Map(
       ownFolders[version].map(folder => [folder, byName.get(charts[version].at(folder)?.name)?.[0] ?? folder]),
     )

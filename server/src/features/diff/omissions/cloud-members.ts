@@ -1,7 +1,6 @@
 /** Says who is new in a grant of a cloud. One that only loses members opens nothing. */
 
 import type { Diff, NotCompared } from '../../../api/diff.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { listAnd, NAMES_LIMIT, shortenList } from '../../../base/wording.ts'
 import type { Gap, GapInput } from '../../../cluster/gap.ts'
 import type { Versions } from '../../../objects/changes.ts'
@@ -22,7 +21,7 @@ export function describeNewMembers(
       ? [{ ...edited, change: { action: 'changes', subject: `the ARN or the cluster of ${role}` } }]
       : []
   return Array.from(
-    groupBy(new Set(changed), name => name !== '' && oldNames.has(name)),
+    Map.groupBy(new Set(changed), name => name !== '' && oldNames.has(name)),
     ([isEdited, names]) => {
       const list = listAnd(shortenList(names.filter(Boolean), NAMES_LIMIT)) || 'a member'
       const change = isEdited

@@ -3,7 +3,6 @@
 import type { UncomparedChange } from '../../../api/diff.ts'
 import { joinChanges } from '../../../api/uncompared-change.ts'
 import { isChartFile, isKustomization } from '../../../base/file-names.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { Gap } from '../../../cluster/gap.ts'
 import {
   describeGap,
@@ -143,7 +142,7 @@ function isSourceOneSided(gap: Gap, version: Version, { comparison, changes }: C
 
 /** Returns one omission for each file with changed inputs. The gaps have one id, and can be the charts of one Application. */
 export function describeChangedInputs(gaps: Versions<readonly Gap[]>, context: Context): GapOmission[] {
-  const bySubject = mapVersions(version => groupBy(gaps[version], ({ subject }) => subject))
+  const bySubject = mapVersions(version => Map.groupBy(gaps[version], ({ subject }) => subject))
   const hasOneSubject = VERSIONS.every(version => bySubject[version].size === 1)
   if (hasOneSubject) return compareInputs(gaps, context)
   return [...new Set([...bySubject.after.keys(), ...bySubject.before.keys()])].flatMap(subject => {
@@ -176,7 +175,7 @@ function compareInputs(gaps: Versions<readonly Gap[]>, context: Context): GapOmi
     const changedLine = findChangedLine(search, context.snapshots)
     return { changedLine, change: { action: 'changes', subject, ...change } as const }
   })
-  return Array.from(groupBy(located, ({ changedLine }) => changedLine?.uri).values(), ([first, ...others]) => ({
+  return Array.from(Map.groupBy(located, ({ changedLine }) => changedLine?.uri).values(), ([first, ...others]) => ({
     ...edited,
     changedLine: first.changedLine,
     change: joinChanges([first.change, ...others.map(({ change }) => change)]),

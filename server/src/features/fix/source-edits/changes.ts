@@ -1,6 +1,5 @@
 /** Maps changes of a built object to its sources: the manifest, a patch, a Helm template or a values file. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { findWrittenPlace, type KubernetesObject, labelsAddedToSelectors } from '../../../objects/object.ts'
 import { installedChartOf } from '../../../workspace/charts/install.ts'
 import type { Snapshot } from '../../../workspace/snapshot/snapshot.ts'
@@ -43,7 +42,7 @@ export function writeChanges(
   // Only a chart's output can be mapped back to YAML. Nothing writes HCL.
   if (!built.rendered.release) return []
   if (changes.some(change => extendsConditionalItem(built, change, snapshot))) return []
-  const byPlace = groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
+  const byPlace = Map.groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
   const edits = Array.from(byPlace.values(), samePlace => editChartSources(built, samePlace, snapshot, models))
   return edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
@@ -82,7 +81,7 @@ function editWhereWritten(builtObject: KubernetesObject, changes: readonly Chang
     return { object: place.object, change: { ...change, ...position, path: place.path } }
   })
   const edits = Array.from(
-    groupBy(sourceChanges, ({ object }) => object),
+    Map.groupBy(sourceChanges, ({ object }) => object),
     ([object, entries]) => {
       const objectChanges = entries.map(({ change }) => change)
       return placeEditsInFile(

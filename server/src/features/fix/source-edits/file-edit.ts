@@ -1,6 +1,5 @@
 /** Utilities for editing source files. */
 import { isArchive } from '../../../base/file-names.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { installedChartOf } from '../../../workspace/charts/install.ts'
 import { resolvePath, toFolderPrefix } from '../../../workspace/files/paths.ts'
@@ -19,7 +18,7 @@ export interface FileEdit extends SpanEdit {
 export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot): Map<string, string> =>
   new Map(
     Array.from(
-      groupBy(edits, ({ uri }) => uri),
+      Map.groupBy(edits, ({ uri }) => uri),
       ([uri, fileEdits]) => [uri, applyEdits(files.get(uri)?.text() ?? '', fileEdits)],
     ),
   )

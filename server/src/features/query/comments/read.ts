@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { CONFIG_FILE } from '../../../config/config.ts'
 import {
@@ -31,7 +30,7 @@ export const hasExpectations = ({ text }: Pick<YamlDocument, 'text'>): boolean =
   text.includes('expect:') || (text.includes('=>') && /#.*=>/.test(text))
 
 /** Checks whether any file has an `# expect:` comment, or the configuration a list of expectations. For use with `snapshot.memo`. */
-export const usesExpectations = ({ files }: Snapshot): boolean => [...files.values()].some(hasExpectation)
+export const usesExpectations = ({ files }: Snapshot): boolean => files.values().some(hasExpectation)
 
 const hasExpectation = memoizeByObject((file: SourceFile): boolean => {
   if (!file.text().includes('expect:')) return false
@@ -74,7 +73,7 @@ export function findRequestComments(
   policies: readonly SupportedObject[],
 ): CommentScope[] {
   const topLevelPolicies = policies.filter(({ object }) => !object.embedding)
-  const policiesByEmbeddedDocument = groupBy(
+  const policiesByEmbeddedDocument = Map.groupBy(
     policies.filter(({ object }) => object.embedding),
     ({ object }) => object.document,
   )

@@ -1,7 +1,6 @@
 /** Writes the grants of one root module as manifests, and names those that are not evaluated. */
 
 import { areNodeGroups, EKS_API_VERSION } from '../../../base/cloud-grants.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { Origin } from '../../../helm/model/types.ts'
 import type { InstalledManifest, NamedCloudGrant } from '../../plan.ts'
 import type { HclMap, HclValue, UnknownValue } from '../hcl/values.ts'
@@ -103,7 +102,7 @@ function toNamedGrant(grant: EksGrant): NamedCloudGrant[] {
 }
 
 function toManifests(grants: readonly EksGrant[]): InstalledManifest[] {
-  const entries = groupBy(
+  const entries = Map.groupBy(
     grants.filter(({ source }) => source === 'entry'),
     ({ principal }) => nameMember(principal),
   )

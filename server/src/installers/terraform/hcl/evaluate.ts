@@ -1,6 +1,5 @@
 /** Evaluates the expressions of HCL as far as the files decide them. It throws where Terraform fails too. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { failRendering, RenderError, spendSteps } from '../../../helm/model/failure.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import { attempt } from '../../attempt.ts'
@@ -216,7 +215,7 @@ function evaluateLoop(loop: Loop, scope: HclScope): HclValue {
   if (rows.some(([isKept, key]) => isUnknown(isKept) || isUnknown(key)))
     return deriveUnknown('for', [rows, loop.isGrouped ?? false])
   if (!loop.resultKey) return rows.map(([, , result = null]) => result)
-  const groups = [...groupBy(rows, ([, key]) => toText(key))]
+  const groups = [...Map.groupBy(rows, ([, key]) => toText(key))]
   if (!loop.isGrouped && groups.length < rows.length) failRendering('a key is duplicated')
   const results = groups.map(([key, group]) => [key, group.map(([, , result = null]) => result)] as const)
   return new Map(results.map(([key, group]) => [key, loop.isGrouped ? group : (group[0] ?? null)]))

@@ -106,7 +106,7 @@ export function withUnknownParts(value: HclValue, source: UnknownValue): HclValu
   }
   if (isHclList(value)) return value.map(convertPart)
   if (!isHclMap(value)) return value
-  if ([...value.keys()].some(hasPlaceholder)) return source
+  if (value.keys().some(hasPlaceholder)) return source
   return new Map([...value].map(([key, item]) => [key, convertPart(item, key)]))
 }
 

@@ -26,7 +26,7 @@ export const sampleOfItems = (value: HclValue | undefined): HclValue | undefined
 /** Marks a new collection as a list or map. */
 export function withItemType<T extends HclValue>(collection: T, sample?: HclValue): T {
   if (isCollectionValue(collection))
-    samples.set(collection, sample ?? [...collection.values()].find(item => item !== null) ?? null)
+    samples.set(collection, sample ?? collection.values().find(item => item !== null) ?? null)
   return collection
 }
 

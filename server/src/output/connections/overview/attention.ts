@@ -4,7 +4,6 @@
  */
 import { joinPortRanges } from '../../../analyzers/shared/port-ranges.ts'
 import type { ReachSide, ReachVerdict } from '../../../api/reach.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { listVerdictDependencies } from '../words.ts'
 import {
   isAllowedConnection,
@@ -72,7 +71,9 @@ export function findOpenDestinations({ connections, otherPods }: PeerGraph): Ope
   const unrestricted = connections.filter(
     connection => connection.to.inScope && connection.verdict.egress.why !== 'policies' && !isLeftToPlugin(connection),
   )
-  return [...groupBy(unrestricted, ({ to }) => to).values()].flatMap(incoming => toOpenDestination(incoming, otherPods))
+  return [...Map.groupBy(unrestricted, ({ to }) => to).values()].flatMap(incoming =>
+    toOpenDestination(incoming, otherPods),
+  )
 }
 
 /**

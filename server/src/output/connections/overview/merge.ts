@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts'
 import type { PeerConnection } from './connections.ts'
 
 /**
@@ -9,7 +8,7 @@ export function mergeConnections(
   connections: readonly PeerConnection[],
   labelOf: (connection: PeerConnection) => string,
 ): PeerConnection[][] {
-  const groups = [...groupBy(connections, labelOf).values()].flatMap(alike => {
+  const groups = [...Map.groupBy(connections, labelOf).values()].flatMap(alike => {
     const bySource = mergeEqualEnds(alike, 'from')
     const byDestination = mergeEqualEnds(alike, 'to')
     return byDestination.length < bySource.length ? byDestination : bySource
@@ -27,8 +26,8 @@ export function mergeEqualEnds(
   labelOf: (connection: PeerConnection) => string = () => '',
 ): PeerConnection[][] {
   const otherEnd = end === 'from' ? 'to' : 'from'
-  const listsByPeer = groupBy(connections, connection => connection[end]).values()
-  const listsByOtherEnds = groupBy(listsByPeer, list =>
+  const listsByPeer = Map.groupBy(connections, connection => connection[end]).values()
+  const listsByOtherEnds = Map.groupBy(listsByPeer, list =>
     list
       .map(connection => `${connection[otherEnd].id} ${labelOf(connection)}`)
       .sort()

@@ -2,7 +2,6 @@
 
 import { PASSED_FILES } from '../../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { formatQuantity } from '../../../base/wording.ts'
 import { isRestrictedByMesh } from '../mesh.ts'
@@ -166,7 +165,7 @@ function listIncomingRows(
   return mergeEqualEnds(sorted, 'to', labelOf).flatMap(group => {
     const destinations = listDestinations(group)
     const heading = namePeers(destinations)
-    return Array.from(groupBy(group, labelOf).values(), connections => {
+    return Array.from(Map.groupBy(group, labelOf).values(), connections => {
       const open = connections[0] && openByExample.get(connections[0])
       if (open)
         return {
@@ -184,7 +183,7 @@ function listOutgoingRows(outgoing: readonly PeerConnection[], namePeers: NamePe
   const sorted = [...outgoing].sort((a, b) => a.from.id - b.from.id)
   return mergeEqualEnds(sorted, 'from', rowLabelOf).flatMap(group => {
     const heading = namePeers(listSources(group))
-    return Array.from(groupBy(group, rowLabelOf).values(), connections =>
+    return Array.from(Map.groupBy(group, connection => rowLabelOf(connection)).values(), connections =>
       toAllowedRow(heading, `to ${namePeers(listDestinations(connections))}`, connections),
     )
   })
@@ -200,7 +199,7 @@ function toAllowedRow(heading: string, text: string, connections: PeerConnection
 
 /** Builds the rows for connections that one end's policy allows, but the other end's policy denies. */
 function listOneSidedRows(oneSidedConnections: readonly PeerConnection[], namePeers: NamePeers): OverviewRow[] {
-  return [...groupBy(oneSidedConnections, describeOneSided)].flatMap(([heading, group]) =>
+  return [...Map.groupBy(oneSidedConnections, describeOneSided)].flatMap(([heading, group]) =>
     mergeConnections(group, () => heading).map(connections => ({
       type: 'one-sided',
       text: describeEnds(connections, namePeers),
@@ -225,7 +224,7 @@ function listUndecidedRows(graph: PeerGraph, namePeers: NamePeers): OverviewRow[
   const undecidedConnections = graph.connections.filter(
     connection => connection.verdict.allowed === 'depends' && !isLeftToPlugin(connection),
   )
-  return [...groupBy(undecidedConnections, describeDependencies)].flatMap(([heading, group]) =>
+  return [...Map.groupBy(undecidedConnections, describeDependencies)].flatMap(([heading, group]) =>
     mergeConnections(group, portsOf).map(connections => ({
       type: 'depends',
       text: describeEnds(connections, namePeers),
@@ -253,7 +252,7 @@ const usesHostNetwork = ({ members }: Peer): boolean =>
 
 /** Builds the rows for widely reachable destinations. Destinations with the same sources and ports share a row. */
 function listOpenRows(destinations: readonly OpenDestination[], namePeers: NamePeers): OverviewRow[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     destinations,
     ({ audience, example, implied }) => `${audience} ${portsOf(example)} ${markDenials(implied).deniedElsewhere}`,
   )

@@ -1,5 +1,4 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { formatWholeNamespace } from '../names.ts'
 import { listVerdictDependencies } from '../words.ts'
 import { type DiagramNode, isConnectionDrawn, isNodeIsolated, type NodeContent } from './actors.ts'
@@ -89,7 +88,7 @@ const isUnrestricted = ({ actor, verdict }: ConnectedNode, side: Naming['side'])
   (actor?.workload && !isNodeIsolated(actor, side)) || verdict[side].why !== 'policies'
 
 function listNamespaceGroups(pods: readonly ConnectedNode[]): NodeGroup[] {
-  const podsByNamespace = groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)
+  const podsByNamespace = Map.groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)
   podsByNamespace.delete(undefined)
   return Array.from(podsByNamespace, ([namespace, members]) => ({
     members,

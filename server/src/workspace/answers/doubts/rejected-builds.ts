@@ -15,7 +15,7 @@ export function* findRejectedBuilds<T>(context: QueryContext<T>, row: Row<T>): T
   const { targets } = row.cluster
   const bases = targets.filter(({ source }) => source === 'kustomization')
   const includesBase = ({ source, files }: Target) =>
-    source === 'kustomization' && bases.some(base => [...base.files].every(path => files.has(path)))
+    source === 'kustomization' && bases.some(base => base.files.isSubsetOf(files))
   const overlays = selection.selected.length > 0 ? [] : (yield* listOtherTargets(context, row)).filter(includesBase)
   const namespaces = query.namespaces.length > 0 ? query.namespaces : [ANYWHERE]
   const gaps = [

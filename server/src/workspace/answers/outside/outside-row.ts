@@ -168,8 +168,8 @@ function createClusterTest<T>(
   return (cluster: JoinedTargets): boolean => {
     const { targets } = cluster
     const paths = listEndPaths(cluster)
-    const hasPassed = ({ files }: Target) => [...files].some(path => passedPaths.has(path))
-    const hasFurther = ({ files }: Target) => [...files].some(path => !passedPaths.has(path))
+    const hasPassed = ({ files }: Target) => !files.isDisjointFrom(passedPaths)
+    const hasFurther = ({ files }: Target) => !files.isSubsetOf(passedPaths)
     const hasOwnEnds = ({ ofEnds, ofBuilds }: (typeof ownPaths)[number]) =>
       ofEnds.every(path => paths.includes(path)) && ofBuilds.every(path => targets.some(({ files }) => files.has(path)))
     return (

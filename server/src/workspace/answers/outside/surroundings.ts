@@ -42,7 +42,7 @@ export interface Surroundings {
 
 /** Returns undefined if no file can be missing from the snapshot. Use it with `snapshot.memo`. */
 export function readSurroundings({ files: passed, settings }: Snapshot): Surroundings | undefined {
-  const isPicked = settings.only === 'selected' || [...passed.values()].some(({ outputOf }) => outputOf)
+  const isPicked = settings.only === 'selected' || passed.values().some(({ outputOf }) => outputOf)
   const [firstUri = ''] = passed.keys()
   const workTree = isPicked || settings.hasAllFiles?.() ? undefined : settings.findWorkTree?.(firstUri)
   if (!workTree?.hasGit || isSamplePath(workTree.nameOf(firstUri) ?? '', {})) return undefined

@@ -3,7 +3,6 @@
  * but someone may still apply them by hand.
  */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { deployerKindOf } from '../../files/deployers.ts'
@@ -53,7 +52,7 @@ function* findDisabledApplications<T>(
 
 /** Lists the applications that an entry point's kustomizations have commented out, or omit from their own folder. */
 const listOptionalApplications = memoizeByObject((entryPoint: Target): Target[] =>
-  [...groupBy(entryPoint.resources, ({ optional }) => optional)].flatMap(([path, resources]) => {
+  [...Map.groupBy(entryPoint.resources, ({ optional }) => optional)].flatMap(([path, resources]) => {
     if (path === undefined || !resources.some(({ object }) => deployerKindOf(object))) return []
     const enabled = resources.map(({ optional, ...resource }) => resource)
     return { ...entryPoint, path, resources: enabled, gaps: [], embedded: [] }

@@ -1,7 +1,6 @@
 /** A script only installs a release in an "if" on some runs. A request about that release's own pods or account presupposes it. */
 
 import { titleOfTarget } from '../../../api/target-names.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import type { Task } from '../../../base/task.ts'
 import { completedTask } from '../../../base/task.ts'
 import { installedChartOf } from '../../charts/install.ts'
@@ -20,7 +19,7 @@ export function guessSkippedReleases<T>(context: QueryContext<T>, rows: readonly
     const optional = target.resources.flatMap(resource =>
       listConditionsOf(resource, target).map(condition => ({ condition, resource })),
     )
-    return [...groupBy(optional, ({ condition }) => condition)].flatMap(([condition, entries]) => {
+    return [...Map.groupBy(optional, ({ condition }) => condition)].flatMap(([condition, entries]) => {
       const resources = entries.map(({ resource }) => resource)
       const hasEnd = query.participants.some(end => definesParticipant({ ...target, resources }, end))
       if (hasEnd || !resources.some(({ object }) => snapshot.reader.policyOf(object))) return []

@@ -9,7 +9,6 @@ import { type Participant, toPodsParticipant } from '../../../analyzers/contract
 import { canIsolate, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import type { Remedy } from '../../../api/explanation.ts'
 import { titleOfTarget } from '../../../api/target-names.ts'
-import { groupBy } from '../../../base/group-by.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
 import { isBuildError } from '../../../cluster/gap.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -78,7 +77,7 @@ function listOpenWorkloads<T>(context: QueryContext<T>, rows: readonly Row<T>[])
   if (!rows.every(isDefinite) || context.scenarios.size > 0) return []
   const shown = chooseShownRow(rows, context)
   const { targets } = shown.cluster
-  const policies = groupBy(targets.flatMap(listNetworkPolicies), policy => readObjectName(policy).namespace)
+  const policies = Map.groupBy(targets.flatMap(listNetworkPolicies), policy => readObjectName(policy).namespace)
   const isIsolated = ({ namespaces, direction, labels }: PlacedEnd) =>
     namespaces.some(name => policies.get(name)?.some(policy => canIsolate(policy, direction, labels)))
   return listEnds(context.query, targets)

@@ -1,6 +1,5 @@
 /** Renders a chart with each of its values files that no application or configuration installs. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { concatTask, type Task } from '../../../base/task.ts'
 import type { Chart } from '../../../helm/render/chart.ts'
@@ -29,7 +28,9 @@ export interface Variant {
 /** Files whose paths only differ in the chart, such as the values-prod.yaml of each, are for one environment. So they are tried together. */
 export function* guessValuesFiles<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   const { snapshot } = context
-  const byEnvironment = groupBy(yield* listVariantsOfRows(snapshot, rows), each => identifyEnvironment(each, snapshot))
+  const byEnvironment = Map.groupBy(yield* listVariantsOfRows(snapshot, rows), each =>
+    identifyEnvironment(each, snapshot),
+  )
   return Array.from(byEnvironment, ([environment, alike]) => {
     const [name = environment, ...otherNames] = new Set(alike.map(variant => nameValuesFile(variant, snapshot)))
     const sets = alike.map((variant): ValuesSet => [variant])

@@ -1,6 +1,5 @@
 /** Renders a chart with several of its values files, such as one that enables a policy and one that has its rules. */
 
-import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
@@ -16,9 +15,9 @@ import type { Trial } from './trials.ts'
 import { listVariantsOfRows, listWithValues, nameValuesFile, type ValuesSet, type Variant } from './values-files.ts'
 
 export function* guessValuesSets<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
-  const byRelease = groupBy(yield* listVariantsOfRows(context.snapshot, rows), ({ target }) => target)
+  const byRelease = Map.groupBy(yield* listVariantsOfRows(context.snapshot, rows), ({ target }) => target)
   return [...byRelease.values()]
-    .flatMap(variants => [...groupBy(variants, ({ chart }) => chart).values()])
+    .flatMap(variants => [...Map.groupBy(variants, ({ chart }) => chart).values()])
     .flatMap(variants => [...listValuesSets(variants), ...listOverCommonFiles(variants)])
     .map(set => () => {
       const names = set.map(variant => nameValuesFile(variant, context.snapshot))

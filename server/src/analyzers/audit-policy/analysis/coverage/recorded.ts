@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../../base/memoize.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { normalizeRequest } from '../../../../request/model/normalize.ts'
@@ -50,7 +49,7 @@ export function findBlindSpots(policy: AuditPolicy, version: Minor) {
     ({ operation, outcome: { level, ruleIndex } }) =>
       operation.isBlindSpot && level === 'None' && !isMistaken(policy.rules[ruleIndex], policy.rules.length - 1),
   )
-  return groupBy(
+  return Map.groupBy(
     unloggedOperations.filter(({ outcome }) => isCertain(policy, outcome)),
     ({ outcome }) => outcome.ruleIndex,
   )

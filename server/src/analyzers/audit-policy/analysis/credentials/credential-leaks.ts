@@ -1,6 +1,5 @@
 import type { AuditOutcome } from '../../../../api/explanation.ts'
 import type { ApiRequest } from '../../../../api/request.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { type RequestAttributes, toApiRequest } from '../../../../request/model/normalize.ts'
@@ -37,7 +36,7 @@ export function findCredentialLeaks(policy: AuditPolicy, version: Minor): Creden
   const results = relevantCredentials.map(credential => leaksOf(policy, credential, version))
   const sortedLeaks = results.flatMap(({ leaks }) => leaks).sort((a, b) => a.rule.index - b.rule.index)
   return {
-    leaks: [...groupBy(sortedLeaks, ({ rule }) => rule).values()],
+    leaks: [...Map.groupBy(sortedLeaks, ({ rule }) => rule).values()],
     isComplete: results.every(result => result.isComplete),
   }
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { ANY_GROUP_SINCE, type GroupResources } from '../../model/model.ts'
@@ -49,7 +48,7 @@ function coveredNames(entries: readonly GroupResources[]): CoveredNames {
     const names = new Set(entry.resources.length === 0 ? [] : entry.resourceNames)
     return coveredPatterns(entry, []).map(({ group, coverage }) => ({ key: coverageKey(group, coverage), names }))
   })
-  return groupBy(patterns, ({ key }) => key)
+  return Map.groupBy(patterns, ({ key }) => key)
 }
 
 const coverageKey = (group: string, coverage: ResourceCoverage): string => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { uncapitalize } from '../../../../base/wording.ts'
 import { AUTHENTICATED } from '../../../../kubernetes/identities.ts'
 import { joinSubresource } from '../../../../kubernetes/resources.ts'
@@ -135,7 +134,7 @@ function logBefore(missing: readonly RecordedOperation[], rulesPath: Path, rule:
   const copiedConditions = Object.fromEntries(
     KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]),
   )
-  const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup)
+  const byGroup = Map.groupBy(missing, ({ request: { request } }) => request.apiGroup)
   const resources = Array.from(byGroup, ([group, groupOperations]) => ({
     group,
     resources: [...new Set(groupOperations.map(({ request: { request } }) => patternFor(request)))],

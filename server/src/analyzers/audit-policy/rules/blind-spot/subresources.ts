@@ -1,5 +1,4 @@
 import type { ApiRequest } from '../../../../api/request.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import { listAnd } from '../../../../base/wording.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { normalizeRequest } from '../../../../request/model/normalize.ts'
@@ -53,7 +52,7 @@ function itemsOf(rule: AuditRule) {
   const items = rule.resources.flatMap(entry =>
     RESOURCES.map(resource => ({ rule, entry, resource, index: entry.resources.indexOf(resource) })),
   )
-  const named = groupBy(
+  const named = Map.groupBy(
     items.filter(({ index }) => index >= 0),
     ({ entry, resource }) => `${entry.group}/${resource}`,
   )

@@ -1,6 +1,5 @@
 /** Finds the policies of Istio that apply to a pod. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { readClusterHints } from '../../../../cluster/hints/hints.ts'
@@ -42,7 +41,7 @@ function createPolicyFinder(cluster: ManifestIndex): (pod: PodEndpoint) => PodPo
   // Of two objects with one name, the later one replaces the other.
   const byTitle = new Map(cluster.meshPolicies.map(readMeshPolicy).map(policy => [policy.title, policy]))
   const enforced = [...byTitle.values()].filter(({ action }) => action !== 'AUDIT')
-  const byNamespace = [...groupBy(enforced, ({ namespace }) => namespace)]
+  const byNamespace = [...Map.groupBy(enforced, ({ namespace }) => namespace)]
   const listInScope = memoize((podNamespace: string) =>
     byNamespace.flatMap(([namespace, policies]) => {
       const selects = appliesIn(namespace, podNamespace, cluster)
@@ -120,7 +119,7 @@ export interface MtlsMode {
  */
 export function listMtlsModes({ authentications }: PodPolicies, pod: PodEndpoint, port: number): MtlsMode[] {
   const modes: MtlsMode[] = []
-  const byLevel = groupBy(authentications, ({ policy }) => findLevel(policy, pod))
+  const byLevel = Map.groupBy(authentications, ({ policy }) => findLevel(policy, pod))
   for (const level of ['workload', 'namespace', 'mesh'] as const) {
     const policies = byLevel.get(level) ?? []
     const options = policies.flatMap(applied => listModesOfPolicy(applied, level === 'workload' ? port : 0, policies))

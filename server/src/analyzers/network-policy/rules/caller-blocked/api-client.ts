@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { isApiClient } from '../../../../cluster/api-client.ts'
 import { readPodTexts } from '../../../../cluster/read-containers.ts'
 import { findElectionFlag, hasKubeconfig } from '../../../../cluster/read-flags.ts'
@@ -34,7 +33,7 @@ export default defineCheck<PolicyContext>()({
       const blamed = mayNeedApiServer(workload, context) ? findBlamedPolicy(workload, context) : undefined
       return blamed && !isOtherPolicy(context, blamed) ? { workload, blamed } : []
     })
-    for (const [blamed, group] of groupBy(blocked, ({ blamed }) => blamed)) {
+    for (const [blamed, group] of Map.groupBy(blocked, ({ blamed }) => blamed)) {
       const electing = group.filter(({ workload }) => electsLeader(workload))
       const isCertain = electing.length > 0
       const names = (isCertain ? electing : group).map(({ workload }) => workload.name)

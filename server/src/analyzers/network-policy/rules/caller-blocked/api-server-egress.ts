@@ -74,7 +74,7 @@ function asAttempt(peer: Peer, rule: NetworkPolicyRule, context: PolicyContext):
 }
 
 const hasValue = ({ matchLabels }: LabelSelector, ...values: string[]): boolean =>
-  [...matchLabels.values()].some(value => values.includes(value))
+  matchLabels.values().some(value => values.includes(value))
 
 /**
  * Returns the fix that adds an egress rule for kube-apiserver. It is not preferred, because the author decides what a

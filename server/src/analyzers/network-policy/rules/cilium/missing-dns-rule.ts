@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { CILIUM_KINDS } from '../../../../cluster/network-policy-kinds.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
@@ -23,7 +22,7 @@ export default defineCheck<PolicyContext>()({
   check(context, { report }) {
     if (!isFinalObject(context.object)) return
     const missingHere = listMissingDnsRules(context).filter(({ indexed }) => !isOtherPolicy(context, indexed))
-    for (const [rule, sameCause] of groupBy(missingHere, missing => missing.rule)) {
+    for (const [rule, sameCause] of Map.groupBy(missingHere, missing => missing.rule)) {
       const [first] = sameCause
       if (!first) continue
       const fixes = [first.indexed.policy.extension ? addDnsRuleFix(first) : addCiliumPolicyFix(context)]
@@ -65,9 +64,9 @@ const LOOKUP_RULE = {
 
 /** Adds a dns rule to the ports of a rule if they are only for DNS, and otherwise adds a rule before it. */
 function addDnsRuleFix({ rule }: RuleOfPolicy): FixPlan {
-  const portGroups = groupBy(rule.ports, ({ path }) => path.at(-3))
+  const portGroups = Map.groupBy(rule.ports, ({ path }) => path.at(-3))
   const canGetProxy = !rule.filters?.length && !hasNamesAsPeers(rule)
-  const [dnsPort] = [...portGroups.values()].find(areOnlyForDns) ?? []
+  const [dnsPort] = portGroups.values().find(areOnlyForDns) ?? []
   const change: Change =
     dnsPort && canGetProxy
       ? { op: 'insert', path: dnsPort.path.slice(0, -2), key: 'rules', value: ALL_LOOKUPS }

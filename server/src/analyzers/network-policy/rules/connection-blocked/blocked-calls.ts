@@ -1,6 +1,5 @@
 /** Finds the calls (Service addresses in a workload's configuration) that policies deny, and groups them by cause. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import type { Setting } from '../../../../cluster/read-settings.ts'
 import { canDifferInStructure, hasUnknownChanges } from '../../../../objects/object.ts'
 import {
@@ -46,12 +45,12 @@ export function listBlockedCallsByCause(context: PolicyContext): CausedCall[][] 
  * Each connection appears once, in an order that does not depend on that of the files.
  */
 function listBlockedCalls(context: PolicyContext): BlockedCall[] {
-  const callsBySetting = groupBy(
+  const callsBySetting = Map.groupBy(
     context.cluster.memo(listConfiguredCalls),
     ({ setting, service }) => `${service.namespace}/${service.name} ${setting.name}`,
   )
   const blockedCalls = [...callsBySetting.values()].flatMap(calls => findBlockedAmong(calls, context))
-  const callsByConnection = groupBy(blockedCalls, ({ from, service, port }) =>
+  const callsByConnection = Map.groupBy(blockedCalls, ({ from, service, port }) =>
     [from.namespace, from.name, from.kind, service.namespace, service.name, port.protocol, port.port].join(' '),
   )
   return [...callsByConnection].sort(([a], [b]) => a.localeCompare(b, 'en')).flatMap(([, calls]) => calls.slice(0, 1))
@@ -95,10 +94,10 @@ function toBlockedCall(call: ConfiguredCall, context: PolicyContext): BlockedCal
 /** Groups the calls by cause. A call with several possible causes gets the most frequent one. */
 function groupByCause(calls: readonly BlockedCall[]): CausedCall[][] {
   const candidates = calls.map(listPossibleCauses)
-  const candidatesByCause = groupBy(candidates.flat(), ({ cause }) => cause)
+  const candidatesByCause = Map.groupBy(candidates.flat(), ({ cause }) => cause)
   const countCalls = ({ cause }: CausedCall) => candidatesByCause.get(cause)?.length ?? 0
   const chosen = candidates.flatMap(ofCall => ofCall.toSorted((a, b) => countCalls(b) - countCalls(a)).slice(0, 1))
-  return [...groupBy(chosen, ({ cause }) => cause).values()]
+  return [...Map.groupBy(chosen, ({ cause }) => cause).values()]
 }
 
 function listPossibleCauses(call: BlockedCall): CausedCall[] {

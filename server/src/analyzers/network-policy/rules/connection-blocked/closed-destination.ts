@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import type { Service, Workload } from '../../../../cluster/workload.ts'
 import { isFinalObject } from '../../../../objects/object.ts'
 import { selectsAll } from '../../../../objects/selectors.ts'
@@ -41,7 +40,7 @@ export default defineCheck<PolicyContext>()({
       .filter(workload => isClosedByPolicy(workload, context))
       .flatMap(workload => listNamingRules(workload, context))
       .flatMap(namingRule => findRefusedConnection(namingRule, context) ?? [])
-    for (const connections of groupBy(refusedConnections, ({ service }) => service).values()) {
+    for (const connections of Map.groupBy(refusedConnections, ({ service }) => service).values()) {
       const [connection] = connections
       const [denial] = connection?.denials ?? []
       if (!connection || !denial || hasBlockedCall(connection.service, context)) continue
@@ -99,7 +98,7 @@ function indexNamingRules(context: PolicyContext): Map<Workload, NamingRule[]> {
     .flatMap(egressPeer =>
       podsMatchingPeer(egressPeer.peer, focusOn(egressPeer.indexed, context)).map(to => ({ ...egressPeer, to })),
     )
-  return groupBy(namingRules, ({ to }) => to)
+  return Map.groupBy(namingRules, ({ to }) => to)
 }
 
 const focusOn = ({ policy, object }: IndexedPolicy, context: PolicyContext): PolicyContext => ({

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../contract/rule.ts'
 import { joinShortList, unquoted } from '../../../shared/quoting.ts'
@@ -16,7 +15,7 @@ export default defineCheck<PolicyContext>()({
   },
   check(context, { report }) {
     const allMistakes = allPolicyRules(context.policy).flatMap(rule => diagnosePorts(rule, context))
-    for (const [port, mistakes] of groupBy(allMistakes, mistake => mistake.port)) {
+    for (const [port, mistakes] of Map.groupBy(allMistakes, mistake => mistake.port)) {
       const mistake = mistakes.find(({ type }) => type === 'spare') ?? mistakes[0]
       if (!mistake) continue
       const { type, meant, isCertain } = mistake

@@ -1,6 +1,5 @@
 /** Lists the entrances through which another identity can act as an identity. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../../base/limits.ts'
 import { memoize, once } from '../../../../base/memoize.ts'
 import {
@@ -86,7 +85,7 @@ function listEntrancesOfPods(workload: Workload): Entrance[] {
 
 /** Creates a function that lists the pods which have, or may have, an account's token. */
 function createPodLister(cluster: ManifestIndex): (account: Identity, secrets: readonly AccountUse[]) => Entrance[] {
-  const workloadsByHolder = groupBy(cluster.workloads, workload => holderOfUse(readWorkloadAccount(workload)))
+  const workloadsByHolder = Map.groupBy(cluster.workloads, workload => holderOfUse(readWorkloadAccount(workload)))
   const templatedHolders = once(() => [...workloadsByHolder.keys()].filter(hasPlaceholder))
   const accountsWithoutToken = new Set(cluster.accountsWithoutToken)
   return ({ holder, name, namespace = '' }, secrets) => {
@@ -116,7 +115,7 @@ interface EntranceLister {
 }
 
 export function createEntranceLister(cluster: ManifestIndex): EntranceLister {
-  const secretsByHolder = groupBy(cluster.tokenSecrets, holderOfUse)
+  const secretsByHolder = Map.groupBy(cluster.tokenSecrets, holderOfUse)
   const listPodEntrances = createPodLister(cluster)
 
   function listAccountEntrances(identity: Identity): Entrance[] {

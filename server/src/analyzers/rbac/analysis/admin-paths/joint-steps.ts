@@ -3,7 +3,6 @@
  * grant their own role, so the two permissions can be brought together.
  */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../../base/memoize.ts'
 import { formatSubjectName } from '../../../shared/granted-rule.ts'
 import type { EffectiveRule } from '../../evaluate/aggregate.ts'
@@ -59,7 +58,7 @@ export function createJointStepLister(context: JointContext): (identity: Identit
     !stepsOf(identity).some(({ to, possibility }) => to === GOAL && possibility === undefined)
   const hasBinder = once(() => identities.some(identity => canBind(identity) && needsPartner(identity)))
   const byEntrance = once(() =>
-    groupBy(
+    Map.groupBy(
       identities.flatMap(identity => entrancesOf(identity).map(({ key }) => ({ key, identity }))),
       ({ key }) => key,
     ),

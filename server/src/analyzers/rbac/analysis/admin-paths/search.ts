@@ -1,6 +1,5 @@
 /** Finds the shortest paths to cluster-admin in one cluster, with a breadth-first search backwards from the goal. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../../base/memoize.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { RbacIndex } from '../../evaluate/rbac-index.ts'
@@ -126,7 +125,7 @@ function openEntrances(
   const identities = new Set(subjects)
   // The loop also visits the identities that it adds.
   for (const identity of identities) for (const { gains } of stepsOf(identity)) if (gains) identities.add(gains)
-  const waiting = groupBy(
+  const waiting = Map.groupBy(
     [...identities].flatMap(identity => stepsOf(identity).map(step => ({ identity, step }))),
     ({ step }) => step.to,
   )

@@ -1,6 +1,5 @@
 /** Describes the steps of a path to cluster-admin. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import { listAnd } from '../../../../base/wording.ts'
 import { formatKindAndName } from '../../../../objects/changes.ts'
 import { displayText } from '../../../../yaml/placeholder.ts'
@@ -21,7 +20,7 @@ export function formatIdentity(identity: Identity): string {
 /** "bind on clusterroles, create on clusterrolebindings" */
 export function formatStepPermissions({ step }: AdminPath): string {
   if (isAdminStep(step)) return 'every verb on every resource'
-  const byResource = groupBy(step.permissions, ({ resource }) => resource)
+  const byResource = Map.groupBy(step.permissions, ({ resource }) => resource)
   const texts = Array.from(byResource, ([resource, held]) => `${listAnd(held.map(({ verb }) => verb))} on ${resource}`)
   return texts.join(', ') || step.grant.given.title
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { EffectiveRule } from '../../evaluate/aggregate.ts'
@@ -59,7 +58,9 @@ export function findNearestBindings(role: IndexedRole, index: RbacIndex): readon
   return byFile(bindings).get(role.object.uri) ?? findGrantingBindings(role, index)
 }
 
-const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(bindings, ({ object }) => object.uri))
+const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) =>
+  Map.groupBy(bindings, ({ object }) => object.uri),
+)
 
 /**
  * Finds the most dangerous grant of an escalation among the bindings. Returns "reported" if rbac/granted-to-everybody

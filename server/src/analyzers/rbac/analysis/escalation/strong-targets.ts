@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
@@ -79,7 +78,7 @@ export const findEscalatingAccounts = memoizeByObject((index: RbacIndex): Readon
   const accounts = strongIdentities(index, clusterWide).filter(
     ({ namespace, isClusterWide }) => namespace !== '' && isClusterWide,
   )
-  const groups = groupBy(accounts, ({ namespace }) => namespace)
+  const groups = Map.groupBy(accounts, ({ namespace }) => namespace)
   return new Map(
     [...groups].map(([namespace, namespaceAccounts]) => [
       namespace,
@@ -95,7 +94,7 @@ export const findEscalatingAccounts = memoizeByObject((index: RbacIndex): Readon
 export const createNameLimiter = memoizeByObject((index: RbacIndex): LimitToName => {
   const ofRow = memoize((row: Escalation) => {
     const targets = strongTargets(index).filter(({ kind }) => kind === row.target)
-    const byName = groupBy(targets, ({ name }) => name)
+    const byName = Map.groupBy(targets, ({ name }) => name)
     return memoize((name: string) => limitToTargets(row, byName.get(name) ?? []))
   })
   return (row, name) => ofRow(row)(name)

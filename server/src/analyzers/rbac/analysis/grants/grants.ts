@@ -2,7 +2,6 @@
 
 import type { PermissionChange } from '../../../../api/diff.ts'
 import { distinctBy } from '../../../../base/distinct-by.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
 import { groupsOfUser, impliedGroups } from '../../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
@@ -76,7 +75,7 @@ export const groupGrantsByHolder = memoizeByObject((index: RbacIndex): ReadonlyM
       bound: match,
       membership: { object, path },
     }))
-  return groupBy(
+  return Map.groupBy(
     [...bound, ...ofMembers, ...defaultGrants, ...userFacingGrants, ...restoredGrants],
     ({ holder }) => holder,
   )
@@ -104,7 +103,7 @@ export const appliesInNamespace = (bound: { namespace: string }, namespace: stri
 
 /** Returns a cached lookup of the grants that apply in a namespace, in their original order. */
 export function indexGrantsByNamespace(grants: readonly Grant[]): (namespace: string) => readonly Grant[] {
-  const byNamespace = groupBy([...grants.entries()], ([, { namespace }]) => namespace)
+  const byNamespace = Map.groupBy([...grants.entries()], ([, { namespace }]) => namespace)
   const patterns = [...byNamespace.keys()].filter(scope => scope.includes('*'))
   return memoize(namespace =>
     [...new Set(['', namespace, ...patterns.filter(pattern => matchesScopePattern(pattern, namespace))])]

@@ -1,6 +1,5 @@
 /** Finds the containers that certainly lack a permission that they need. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
@@ -41,4 +40,4 @@ export function listAccountDenials(user: string, grants: Grants, version: Minor)
  * Includes workloads that are shadowed by another with the same name, because an unused kustomize patch can shadow the
  * real workload.
  */
-const groupWorkloadsByUser = ({ writtenWorkloads }: ManifestIndex) => groupBy(writtenWorkloads, userOfWorkload)
+const groupWorkloadsByUser = ({ writtenWorkloads }: ManifestIndex) => Map.groupBy(writtenWorkloads, userOfWorkload)

@@ -1,7 +1,6 @@
 /** Finds workloads that run as "default" because they lack the serviceAccountName of the account that was made for them. */
 
 import { folderOfPath } from '../../../../base/file-names.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import { listAccountUses } from '../../../../cluster/account-use.ts'
 import type { ManifestIndex } from '../../../../cluster/cluster.ts'
 import { readPodSpec } from '../../../../cluster/read-pod-storage.ts'
@@ -55,7 +54,7 @@ function findForgottenAccount(
   return account && { workload, title: rbacObjectTitle(kind, namespace, name), account, user }
 }
 
-const groupUsesByNamespace = (cluster: ManifestIndex) => groupBy(listAccountUses(cluster), use => use.namespace)
+const groupUsesByNamespace = (cluster: ManifestIndex) => Map.groupBy(listAccountUses(cluster), use => use.namespace)
 
 const folderOf = ({ uri }: KubernetesObject): string => folderOfPath(uri)
 

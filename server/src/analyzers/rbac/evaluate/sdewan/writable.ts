@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoize } from '../../../../base/memoize.ts'
 import { listAnd } from '../../../../base/wording.ts'
 import type { IndexedRole, PolicyRule } from '../../model/model.ts'
@@ -41,7 +40,7 @@ export function createBucketLimits(
     const ruleEvaluations = resourceEvaluations.filter(
       ({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'),
     )
-    const evaluationsByBuckets = groupBy(ruleEvaluations, ({ bindings }) => formatBuckets(bindings, namespace))
+    const evaluationsByBuckets = Map.groupBy(ruleEvaluations, ({ bindings }) => formatBuckets(bindings, namespace))
     return Array.from(evaluationsByBuckets, ([buckets, evaluations]) => {
       const coversWholeRule = evaluations.length === rule.resources.length && !rule.resources.includes('*')
       return `writable buckets${coversWholeRule ? '' : ` of ${listAnd(evaluations.map(({ resource }) => resource))}`}: ${buckets}`

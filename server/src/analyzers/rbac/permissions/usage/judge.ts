@@ -2,7 +2,6 @@
 
 import { USUAL_VERBS } from '../../../../api/answer-notes.ts'
 import type { Who } from '../../../../api/permissions.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import { flatMapTask, type Task } from '../../../../base/task.ts'
 import type { Definition } from '../../../../cluster/read-definition.ts'
 import { isBuiltInGroup, joinSubresource, lookUpResource } from '../../../../kubernetes/resources.ts'
@@ -60,7 +59,7 @@ export function* judgeRoles(index: RbacIndex, settings: UsageSettings): Task<Jud
     const users = findUsers(role)
     const holders = [...new Set(users.grants.map(({ holder }) => holder))]
     const isAsked = !askedHolders || holders.some(holder => askedHolders.includes(holder))
-    const usesByItem = groupBy(users.uses, ({ request }) => itemOf(request))
+    const usesByItem = Map.groupBy(users.uses, ({ request }) => itemOf(request))
     const hasUse = (verb: string, apiGroup: string, item: string) =>
       usesByItem.get(item)?.some(({ request }) => request.verb === verb && request.apiGroup === apiGroup) ?? false
     const context = { ...evidence, users, hasUse, isServed, definitions }
@@ -118,7 +117,7 @@ function judgeItem(
 ): JudgedPermission[] {
   const isUrl = rule.nonResourceURLs.length > 0
   const narrowed = isUrl ? { ...rule, nonResourceURLs: [item] } : { ...rule, resources: [item] }
-  const usesByVerb = groupBy(
+  const usesByVerb = Map.groupBy(
     uses.filter(({ request }) => roleRuleAllows(narrowed, request) === true),
     ({ request }) => request.verb,
   )

@@ -1,7 +1,6 @@
 /** Turns the summary of an audit log into the requests that the authorizer has decided. */
 
 import type { ApiRequest } from '../../../../api/request.ts'
-import { groupBy } from '../../../../base/group-by.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { parseRbacReason } from '../../../../request/document/authorizer-reason.ts'
 import type { SummarizedEvent } from '../../../../request/document/log-summary.ts'
@@ -46,7 +45,7 @@ export interface LoggedUses {
 }
 
 export function indexLoggedUses(counted: readonly CountedEvent[]): LoggedUses {
-  const requests = [...groupBy(counted, ({ event }) => JSON.stringify(normalizeRequest(event.request))).values()]
+  const requests = [...Map.groupBy(counted, ({ event }) => JSON.stringify(normalizeRequest(event.request))).values()]
   const sent = requests.flatMap(mergeStages)
   const uses = [...sent, ...counted.flatMap(readReviewedUse), ...sent.flatMap(readImpersonation)]
   const byKey = new Map<string, LoggedUse[]>()
@@ -75,7 +74,7 @@ const countStages = (counted: readonly CountedEvent[], ...stages: string[]): num
  * RequestReceived is written before impersonation, so it only counts for requests that have no later event.
  */
 function mergeStages(counted: readonly CountedEvent[]): LoggedUse[] {
-  const byActor = groupBy(counted, ({ event }) => JSON.stringify(event.actingAs ?? null))
+  const byActor = Map.groupBy(counted, ({ event }) => JSON.stringify(event.actingAs ?? null))
   const actors = Array.from(byActor.values(), ofActor => {
     const started = countStages(ofActor, 'ResponseStarted')
     const received = countStages(ofActor, 'RequestReceived')

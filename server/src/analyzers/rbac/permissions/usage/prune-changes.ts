@@ -1,6 +1,5 @@
 /** Computes the changes that remove a role's unused permissions. Names, namespaces and API groups stay as they are. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import type { Change } from '../../../../yaml/change.ts'
 import { type PolicyRule, ruleItemPath } from '../../model/model.ts'
 import type { JudgedPermission, JudgedRole } from './judge.ts'
@@ -14,7 +13,7 @@ interface Remainder {
 }
 
 export function listPruneChanges({ role: { model }, permissions }: JudgedRole): Change[] {
-  const rules = Array.from(groupBy(permissions, ({ rule }) => rule))
+  const rules = Array.from(Map.groupBy(permissions, ({ rule }) => rule))
     .filter(([, ofRule]) => ofRule.some(isUnused))
     .map(([rule, ofRule]) => ({ rule, remainders: listRemainders(rule, ofRule) }))
   const rulesPath = [...model.path, 'rules']
@@ -33,7 +32,7 @@ export function listPruneChanges({ role: { model }, permissions }: JudgedRole): 
 /** The first remainder is the one that changes the rule least. */
 function listRemainders(rule: PolicyRule, permissions: readonly JudgedPermission[]): Remainder[] {
   const ofResources = Array.from(
-    groupBy(permissions, ({ resource }) => resource),
+    Map.groupBy(permissions, ({ resource }) => resource),
     ([resource, ofResource]) => ({
       resource,
       verbs: ofResource.some(isUnused)
@@ -41,7 +40,7 @@ function listRemainders(rule: PolicyRule, permissions: readonly JudgedPermission
         : rule.verbs,
     }),
   ).filter(({ verbs }) => verbs.length > 0)
-  return Array.from(groupBy(ofResources, ({ verbs }) => verbs.toSorted().join()).values(), same => ({
+  return Array.from(Map.groupBy(ofResources, ({ verbs }) => verbs.toSorted().join()).values(), same => ({
     resources: same.map(({ resource }) => resource),
     verbs: same[0]?.verbs ?? [],
   })).sort((a, b) => Number(b.verbs === rule.verbs) - Number(a.verbs === rule.verbs))

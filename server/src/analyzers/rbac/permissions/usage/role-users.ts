@@ -1,6 +1,5 @@
 /** Finds out who has each role, and what a log shows about these subjects. */
 
-import { groupBy } from '../../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../../base/memoize.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import { canDifferFromText, hasUnknownChanges } from '../../../../objects/object.ts'
@@ -46,7 +45,7 @@ export function createRoleUsersFinder(
 ): (role: IndexedRole) => RoleUsers {
   const { log } = evidence
   const grantsByHolder = groupGrantsByHolder(index)
-  const grantsByRules = groupBy([...grantsByHolder.values()].flat(), ({ given }) => given.rules)
+  const grantsByRules = Map.groupBy([...grantsByHolder.values()].flat(), ({ given }) => given.rules)
   const aggregates = [...grantsByRules.keys()].filter(rules => rules.some(({ from }) => from))
   const hasPermission = (holder: string, verb: string, group: string, resource: string) =>
     listHolderAndGroups(holder).some(member =>
@@ -121,7 +120,7 @@ function findRoleDoubt({ object, model }: IndexedRole, grants: readonly Grant[])
   const defaultGrant = grants.find(({ bound }) => !bound)
   if (defaultGrant) return `it is part of the default ${defaultGrant.given.title}`
   const isAggregated = grants.some(({ given }) => given.role?.model !== model)
-  if (!isAggregated && [...model.metadata.labels.keys()].some(key => key.includes('aggregat')))
+  if (!isAggregated && model.metadata.labels.keys().some(key => key.includes('aggregat')))
     return 'a role outside of these files may aggregate it'
   return grants.length === 0 ? 'no binding in these files grants the role' : undefined
 }

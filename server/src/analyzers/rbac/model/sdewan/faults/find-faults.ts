@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../../base/group-by.ts'
 import { parseDocument } from '../../../../../yaml/parse/parse-document.ts'
 import { applySpanEdits } from '../../../../../yaml/span-edit.ts'
 import type { SyntaxProblem } from '../../../../../yaml/tree.ts'
@@ -42,6 +41,6 @@ function repairs(text: string, faults: readonly Fault[]): boolean {
 }
 
 const grouped = (faults: readonly Fault[]): FaultGroup[] =>
-  [...groupBy(faults, ({ type }) => type).values()].flatMap(same =>
+  [...Map.groupBy(faults, ({ type }) => type).values()].flatMap(same =>
     same[0] ? [{ ...same[0], edits: same.flatMap(({ edits }) => edits), count: same.length }] : [],
   )
