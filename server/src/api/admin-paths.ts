@@ -20,14 +20,9 @@ export interface PathSection {
 }
 
 function groupPaths(holders: readonly Holder[]): PathGroup[] {
-  const groups = new Map<string, PathGroup['holders']>()
-  for (const holder of holders) {
-    const [first, ...rest] = holder.steps ?? []
-    const key = JSON.stringify([holder.kind, holder.onlyIn, { ...first, subject: '' }, rest])
-    const group = groups.get(key)
-    if (group) group.push(holder)
-    else groups.set(key, [holder])
-  }
+  const groups = Map.groupBy(holders, ({ kind, onlyIn, steps = [] }) =>
+    JSON.stringify([kind, onlyIn, { ...steps[0], subject: '' }, steps.slice(1)]),
+  )
   return Array.from(groups.values(), members => ({
     holders: members,
     names: `${members[0].kind} ${members.map(formatHolderAddress).sort().join(', ')}`,

@@ -1,4 +1,7 @@
-/** Compares the roles in the files with an audit log. */
+/**
+ * Compares the roles in the files with an audit log.
+ * It joins two analyzers, because only the audit policy tells "unused" from "not logged".
+ */
 
 import { findPublishedPolicy } from '../../analyzers/audit-policy/model/published-policies.ts'
 import type { JudgedPermission } from '../../analyzers/rbac/permissions/usage/judge.ts'

@@ -1,4 +1,7 @@
-/** Follows a shell script without executing anything, and records its helm commands. */
+/**
+ * Follows a shell script without executing anything, and records its helm commands.
+ * It is the only evaluator of commands. For another language, the shell code is cut out and run here.
+ */
 
 import type { AndOr, Case, Command, CompoundList, For, If, ParsedScript, Statement, While } from 'unbash'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'

@@ -45,13 +45,7 @@ export function createConnectionLists(reach: Reach): {
 
 /** Returns the indexes of the in-scope ends, grouped where all policies treat them alike. */
 function groupsInScope({ ends, inScope }: Reach): number[][] {
-  const groups = new Map<number, number[]>()
-  for (const [i, { group }] of ends.slice(0, inScope).entries()) {
-    const members = groups.get(group)
-    if (members) members.push(i)
-    else groups.set(group, [i])
-  }
-  return [...groups.values()]
+  return [...Map.groupBy(ends.keys().take(inScope), i => ends[i]?.group).values()]
 }
 
 function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | undefined {

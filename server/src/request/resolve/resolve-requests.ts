@@ -1,4 +1,7 @@
-/** Completes a request that a user wrote, whether as a line, as a document or as an object of the library. */
+/**
+ * Completes a request that a user wrote, whether as a line, as a document or as an object of the library.
+ * It runs before targets are chosen. What differs between clusters, such as the workloads that labels select, is decided for each row.
+ */
 
 import type { ApiRequest, ParsedRequest, Request } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'

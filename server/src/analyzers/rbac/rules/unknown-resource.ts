@@ -18,12 +18,7 @@ import { type AbsentItem, findAbsentResources } from '../analysis/gone.ts'
 import { accessListsOfRole } from '../analysis/lists.ts'
 import { findNearPlurals } from '../analysis/near-plural.ts'
 import type { RbacContext } from '../analysis/rbac-context.ts'
-import {
-  hasTooManyResourcePairs,
-  listResourceRules,
-  listUntemplatedRules,
-  type RuleOfRole,
-} from '../analysis/resource-rules.ts'
+import { hasTooManyResourcePairs, listResourceRules, listUntemplatedRules } from '../analysis/resource-rules.ts'
 import { roleGroupMoveFixes } from '../analysis/right-groups.ts'
 import { getDeployedRbacIndex } from '../evaluate/deployed-index.ts'
 import { toLocatedObject } from '../evaluate/rbac-index.ts'
@@ -36,13 +31,9 @@ const movedGroup = defineCheck<RbacContext>()({
     moved: '"{item}" {matches} nothing here: it was removed from group "{group}" in Kubernetes {minor}. Use {right}.',
   },
   check(_, { report, version, memo }) {
-    const byRule = new Map<RuleOfRole['rule'], Moved[]>()
-    for (const item of memo(accessListsOfRole).memo(findAbsentResources).filter(isMoved)) {
-      byRule.set(item.rule, [...(byRule.get(item.rule) ?? []), item])
-    }
-    for (const [rule, items] of byRule) {
+    const movedItems = memo(accessListsOfRole).memo(findAbsentResources).filter(isMoved)
+    for (const [rule, items] of Map.groupBy(movedItems, item => item.rule)) {
       const [first] = items
-      if (!first) continue
       const listed = new Set(rule.resources)
       const moves = items.map(({ index, home }) => ({ index, to: home }))
       const fixes = roleGroupMoveFixes(first, moves, version)

@@ -1,4 +1,7 @@
-/** Finds the blocks that grant access in a way that is not evaluated: the roles of Google and Azure, and other modules for EKS. */
+/**
+ * Finds the blocks that grant access in a way that is not evaluated: the roles of Google and Azure, and other modules for EKS.
+ * Such a grant is a gap for users and groups, and never for service accounts.
+ */
 
 import { ADMIN_ARGUMENT, BASIC_ROLE, CLOUD_ROLE } from '../../../base/cloud-grants.ts'
 import type { Origin } from '../../../helm/model/types.ts'

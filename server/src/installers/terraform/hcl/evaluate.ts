@@ -1,4 +1,7 @@
-/** Evaluates the expressions of HCL as far as the files decide them. It throws where Terraform fails too. */
+/**
+ * Evaluates the expressions of HCL as far as the files decide them. It throws where Terraform fails too.
+ * A name in a module is only evaluated when a release or an object reads it.
+ */
 
 import { failRendering, RenderError, spendSteps } from '../../../helm/model/failure.ts'
 import type { Span } from '../../../yaml/tree.ts'

@@ -19,12 +19,7 @@ export interface DiagramNode extends NodeContent {
 }
 
 export function buildDiagramNodes(reach: Reach): DiagramNode[] {
-  const groups = new Map<number, number[]>()
-  for (const [i, { group }] of reach.ends.entries()) {
-    const members = groups.get(group)
-    if (members) members.push(i)
-    else groups.set(group, [i])
-  }
+  const groups = Map.groupBy(reach.ends.keys(), i => reach.ends[i]?.group)
   return Array.from(groups.values(), ends => buildNodeForEnds(reach, ends))
 }
 

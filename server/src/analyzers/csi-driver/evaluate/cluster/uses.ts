@@ -20,14 +20,11 @@ export interface DriverUse {
 
 /** Inline volumes of pods, PersistentVolumes and StorageClasses, by driver. */
 export function indexDriverUses(cluster: ManifestIndex): ReadonlyMap<string, DriverUse[]> {
-  const uses = new Map<string, DriverUse[]>()
-  for (const use of [...inlineUses(cluster), ...storageUses(cluster)]) {
-    if (use.driver === '' || hasPlaceholder(use.driver)) continue
-    const known = uses.get(use.driver)
-    if (known) known.push(use)
-    else uses.set(use.driver, [use])
-  }
-  return uses
+  const uses = [...inlineUses(cluster), ...storageUses(cluster)]
+  return Map.groupBy(
+    uses.filter(({ driver }) => driver !== '' && !hasPlaceholder(driver)),
+    ({ driver }) => driver,
+  )
 }
 
 const inlineUses = ({ workloads }: ManifestIndex): DriverUse[] =>

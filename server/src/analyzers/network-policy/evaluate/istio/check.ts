@@ -1,6 +1,7 @@
 /**
  * Istio's check at the destination of a TCP connection. It is evaluated for each reading of what the files leave open, such as
  * whether a namespace is in the mesh. A verdict needs all readings to agree.
+ * Answers and lists add it to the result of the network policies. Lint rules and the comparison of connections do not see it.
  */
 
 import { readWorkloadAccount } from '../../../../cluster/account-use.ts'
