@@ -36,7 +36,7 @@ const OPTIONS = {
   ...formatOption(['yaml']),
   'show-values': {
     description:
-      "Also print the fields that can have a password: a ConfigMap's data, env, command, args, and Helm values in the objects of Flux and Argo CD. A Secret's data is never printed.",
+      "Also print the fields that can have a password: annotations, and all but the names, labels, images, ports and booleans of objects that are not policies. A Secret's data is never printed.",
   },
   ...INPUT_OPTIONS,
   ...CLUSTER_OPTIONS,

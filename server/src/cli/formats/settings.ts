@@ -14,8 +14,7 @@ export interface Field {
 
 const CONTAINER_KEYS = ['env', 'command', 'args', 'httpHeaders']
 
-/** kubectl's copy of the whole object. */
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
+const PATCHED_KEYS = [...CONTAINER_KEYS, 'annotations']
 
 /** A patch of an installer is a string that can set any of the other fields. */
 const ARGO_KEYS = ['values', 'valuesObject', 'parameters', 'elements', 'elementsYaml', 'patch', 'templatePatch']
@@ -33,7 +32,7 @@ const KEYS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Map([
 ])
 
 /** The keys in these mappings are names that the user chooses. */
-const LABEL_MAPS = ['labels', 'matchLabels', 'selector', 'nodeSelector']
+export const LABEL_MAPS = ['labels', 'matchLabels', 'selector', 'nodeSelector']
 
 /** The kind that decides about a mapping's fields: its own if that has settings, and else that of the object around it. */
 export const kindOfFields = (ownKind: string, outerKind: string): string =>
@@ -41,12 +40,14 @@ export const kindOfFields = (ownKind: string, outerKind: string): string =>
 
 /** Whether the text of an inline patch has a key or a path that can be a setting. */
 export const mentionsSetting = (text: string): boolean =>
-  [...CONTAINER_KEYS, 'data'].some(key => [` ${key}:`, `\n${key}:`, `/${key}`].some(part => text.includes(part)))
+  [...PATCHED_KEYS, 'data'].some(key => [` ${key}:`, `\n${key}:`, `/${key}`].some(part => text.includes(part)))
 
 export function isSetting({ key, parentKey, kind, pointer, isScalar }: Field): boolean {
-  if (kind === 'CustomResourceDefinition') return key === LAST_APPLIED
-  if (key === LAST_APPLIED || KEYS_BY_KIND.get(kind)?.includes(key)) return true
-  if (key === 'value') return pointer.split('/').some(step => CONTAINER_KEYS.includes(step))
+  // Helm's own annotations are hooks and policies, and fixes edit them.
+  if (isScalar && /annotations$/i.test(parentKey)) return !key.startsWith('helm.sh/')
+  if (kind === 'CustomResourceDefinition') return false
+  if (key === 'kubectl.kubernetes.io/last-applied-configuration' || KEYS_BY_KIND.get(kind)?.includes(key)) return true
+  if (key === 'value') return pointer.split('/').some(step => PATCHED_KEYS.includes(step))
   // "env" is also a common name for an environment.
   return CONTAINER_KEYS.includes(key) && !(isScalar && (key === 'env' || LABEL_MAPS.includes(parentKey)))
 }
