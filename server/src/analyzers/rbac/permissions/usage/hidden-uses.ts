@@ -4,7 +4,7 @@ import { Cron } from 'croner'
 import { readWorkloadAccount } from '../../../../cluster/account-use.ts'
 import { groupOfApiVersion } from '../../../../cluster/pod-places.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
-import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
+import { isBuiltInGroup, joinSubresource } from '../../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { readObjectMeta } from '../../../../objects/object-meta.ts'
 import { createReader, structAt } from '../../../../objects/struct-reader.ts'
@@ -72,11 +72,14 @@ export interface AdmissionCheck {
   place: string
   verbs: readonly string[] | undefined
   resources: readonly string[] | undefined
+  /** It is instead the resourceAttributes of a proxy, whose review has an event. Its resource has the subresource. */
+  isReview?: true
 }
 
 /** The calls are searched in the text, so that those in templates count too. */
 export function readAdmissionCheck(place: string, text: string): AdmissionCheck[] {
-  if (!text.includes('authorizer.') || !text.includes('admissionregistration.k8s.io')) return []
+  if (!text.includes('authorizer.') || !text.includes('admissionregistration.k8s.io'))
+    return readProxyChecks(place, text)
   const listArguments = (method: string) => {
     const calls = Array.from(
       text.matchAll(new RegExp(String.raw`\.${method}\(\s*(?:\\?["']+([\w.-]+)\\?["']+\s*\))?`, 'g')),
@@ -85,6 +88,7 @@ export function readAdmissionCheck(place: string, text: string): AdmissionCheck[
     return calls.length > 0 && calls.every(name => name !== undefined) ? calls : undefined
   }
   return [
+    ...readProxyChecks(place, text),
     {
       place,
       verbs: listArguments('check'),
@@ -92,3 +96,24 @@ export function readAdmissionCheck(place: string, text: string): AdmissionCheck[
     },
   ]
 }
+
+/** Without a verb, kube-rbac-proxy takes that of the HTTP method. */
+const PROXY_VERBS = ['get', 'create', 'update', 'patch', 'delete']
+
+/** The configuration is usually a text in a ConfigMap or Secret, and can be escaped JSON. */
+const readProxyChecks = (place: string, text: string): AdmissionCheck[] =>
+  text
+    .split('resourceAttributes')
+    .slice(1)
+    .flatMap(rest => {
+      const [fields = ''] = rest.slice(0, 500).split('\n---', 1)
+      const read = (key: string) => new RegExp(String.raw`\b${key}[\\"']*: *[\\"']*([\w.-]+)`).exec(fields)?.[1]
+      const [resource, subresource = '', verb] = ['resource', 'subresource', 'verb'].map(read)
+      if (!resource) return []
+      return {
+        place,
+        verbs: verb ? [verb] : PROXY_VERBS,
+        resources: [joinSubresource(resource, subresource)],
+        isReview: true,
+      }
+    })

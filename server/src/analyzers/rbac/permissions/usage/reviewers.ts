@@ -26,12 +26,11 @@ interface ReviewDoubts {
   ofRole: string | undefined
   /** A proxy asks for "get" if its caller reads. */
   ofGet: string | undefined
+  /** For the permissions that a proxy's configuration names. */
+  ofNamed: string | undefined
 }
 
-/**
- * Kubelets, the control plane and the API extensions in kube-system are left out. They send reviews in every cluster,
- * for URLs, for subresources of nodes, and for requests that have their own events.
- */
+/** Kubelets and the control plane are left out. Their reviews are for subresources of nodes, and for requests with own events. */
 export function listReviewers(
   log: LoggedUses,
   boundHolders: readonly string[],
@@ -45,7 +44,7 @@ export function listReviewers(
   const bound = new Set(boundHolders)
   return [...new Set([...logged, ...bound])].flatMap(holder => {
     const account = parseServiceAccountUser(nameOfHolder(holder))
-    if (!account || account.namespace === 'kube-system') return []
+    if (!account) return []
     if (!logged.has(holder) && !hasDroppedReviews(holder)) return []
     const name = displayText(`${account.namespace}/${account.name}`)
     const reason = `ServiceAccount ${name} may check it for a caller. Log subjectaccessreviews at level Request to find out`
@@ -55,9 +54,11 @@ export function listReviewers(
 
 /**
  * Most clusters have some reviewer, so one only makes a whole role uncertain if it shares a namespace with the role's
- * bindings or accounts. A server asks about its callers, and not about itself.
+ * bindings or accounts. A server asks about its callers, and not about itself. The API extensions in kube-system
+ * send reviews in every cluster, so they only count for a named permission.
  */
-export function findReviewDoubts(grants: readonly Grant[], reviewers: readonly Reviewer[]): ReviewDoubts {
+export function findReviewDoubts(grants: readonly Grant[], allReviewers: readonly Reviewer[]): ReviewDoubts {
+  const reviewers = allReviewers.filter(({ namespace }) => namespace !== 'kube-system')
   const listCallers = (reviewer: Reviewer) => grants.filter(({ holder }) => holder !== reviewer.holder)
   const isNear = (reviewer: Reviewer) =>
     listCallers(reviewer).some(({ holder, namespace }) =>
@@ -66,5 +67,6 @@ export function findReviewDoubts(grants: readonly Grant[], reviewers: readonly R
   return {
     ofRole: reviewers.find(isNear)?.reason,
     ofGet: reviewers.find(reviewer => reviewer.isInFiles && listCallers(reviewer).length > 0)?.reason,
+    ofNamed: allReviewers.find(reviewer => listCallers(reviewer).length > 0)?.reason,
   }
 }

@@ -35,6 +35,8 @@ export interface RoleUsers {
   doubt: string | undefined
   /** Why its permissions with the verb "get" cannot be unused. */
   doubtOfGet: string | undefined
+  /** Why a permission that a proxy's configuration names cannot be unused. */
+  doubtOfNamed: string | undefined
   /** The namespaces in which the log has an account that is bound where no file says. */
   loggedNamespaces: readonly string[]
 }
@@ -97,6 +99,7 @@ export function createRoleUsersFinder(
         evidence.doubt ?? findRoleDoubt(role, grants) ?? holders.map(doubtAbout).find(Boolean) ?? reviewDoubts.ofRole,
       doubtOfGet:
         reviewDoubts.ofGet ?? holders.map(holder => findParameterDoubt(holder, log, hasPermission)).find(Boolean),
+      doubtOfNamed: reviewDoubts.ofNamed,
       loggedNamespaces: listNamespacesOfUses(
         [...movedUses, ...listUsesOfChartAccounts(grants, log)].filter(use => isUseOfRole(use, role)),
       ),

@@ -74,6 +74,10 @@ const REASONS: readonly FindReason[] = [
     CONSTRAINED_IDENTITIES.some(([verb, resource]) => users.hasPermission(verb, 'authentication.k8s.io', resource)) &&
     'a subject may use constrained impersonation, whose verbs are part of "*"',
   ({ verb }, { users }) => verb === 'get' && users.doubtOfGet,
+  ({ verb, item }, { users, admissionChecks }) =>
+    admissionChecks.some(
+      ({ isReview, verbs, resources }) => isReview && verbs?.includes(verb) && resources?.includes(item),
+    ) && users.doubtOfNamed,
 ]
 
 export function findUnknownReason(permission: SinglePermission, context: ReasonContext): UnknownReason | undefined {
@@ -86,8 +90,8 @@ export function findUnknownReason(permission: SinglePermission, context: ReasonC
 
 function findAdmissionCheck({ verb, item }: SinglePermission, { admissionChecks }: ReasonContext): string | undefined {
   const check = admissionChecks.find(
-    ({ verbs, resources }) =>
-      (verbs?.includes(verb) ?? true) && (resources?.includes(item.replace(/\/.*/, '')) ?? true),
+    ({ verbs, resources, isReview }) =>
+      !isReview && (verbs?.includes(verb) ?? true) && (resources?.includes(item.replace(/\/.*/, '')) ?? true),
   )
   return check && `an admission policy in ${check.place} may check it without an event`
 }
