@@ -4,12 +4,17 @@
 const AZURE_ROLE_ID =
   /\b(?:b1ff04bb-8a4e|3498e952-d568|a7ffa36f-339b|7f6c6a51-bcf8|0ab0b1a8-8aac|ed7f3fbd-7b88)-[\da-f-]{22}/
 
+/** A permission of a custom role of GKE, such as container.secrets.get. With a parenthesis, it is a method in a program. */
+const GKE_PERMISSION =
+  /(?<![\w.$/-])container\.(?!clusters\.(?!impersonate)|operations\.)[a-z][A-Za-z]*s\.(?:get|getLogs|list|create|createToken|update|delete|exec|attach|portForward|proxy|evict|bind|escalate|approve|impersonate)(?![\w(.-])/
+
 /** roles/container.clusterAdmin only manages clusters, and grants nothing in them. */
 export const CLOUD_ROLE = new RegExp(
   [
     /\broles\/container\.(?:admin|developer|editor|viewer)\b/,
     /\bAzure Kubernetes Service (?:RBAC[\w ]*|(?:Cluster Admin|Cluster User|Contributor) Role)/,
     AZURE_ROLE_ID,
+    GKE_PERMISSION,
     /\bcluster-access-policy\/\w*/,
   ]
     .map(({ source }) => source)

@@ -102,7 +102,7 @@ function findType({ block, file }: PlacedBlock, { module }: ModuleCall): string 
 }
 
 const CLOUD_RESOURCE =
-  /^(?:aws_eks_(?:cluster|access_entry|access_policy_association)|google_(?:project|folder|organization)_iam_(?:member|binding)|azurerm_(?:role_assignment|kubernetes_cluster))$/
+  /^(?:aws_eks_(?:cluster|access_entry|access_policy_association)|google_(?:project|folder|organization)_iam_(?:member|binding|custom_role)|azurerm_(?:role_assignment|kubernetes_cluster))$/
 
 /** The words of a grant can be in another file of the module, or in the arguments of its caller. */
 function mayGrantAccess({ block, file }: PlacedBlock, { module }: ModuleCall): boolean {
