@@ -12,7 +12,7 @@ import {
   readTextListField,
 } from '../model/value.ts'
 import { hasPassed, isForbidden } from './audit-event.ts'
-import { requestToAnswerForEvent } from './forbidden-event.ts'
+import { readWrittenGrants, requestToAnswerForEvent } from './forbidden-event.ts'
 
 /** What a log shows about a request or connection. */
 export type LoggedOutcome = 'worked' | 'refused'
@@ -80,5 +80,14 @@ export function eventTargetKey(event: JsonObject, { isNameListed, guardedGroup }
   const isGuarded = apiGroup === guardedGroup
   const nameKey = name === '' || isGuarded || isNameListed(name) ? name : null
   const labels = isGuarded && [readObjectField(event.requestObject, 'metadata').labels, 'requestObject' in event]
-  return JSON.stringify([apiGroup, resource, subresource, namespace, nameKey, labels, message])
+  return JSON.stringify([
+    apiGroup,
+    resource,
+    subresource,
+    namespace,
+    nameKey,
+    labels,
+    message,
+    readWrittenGrants(event),
+  ])
 }
