@@ -1,5 +1,7 @@
 /** Searches the text of pipelines and programs that are not evaluated. */
 
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import type { ChartFile, Origin } from '../helm/model/types.ts'
 
 /** Keeps the offsets. */
@@ -31,6 +33,30 @@ export function describeWithDefinitions(texts: readonly string[], fileText: stri
       for (const further of listReadVariables(line)) names.add(further)
     }
   return Array.from(relevant, text => text.trim()).join('\n')
+}
+
+/** Splits a pipeline into its jobs, or a Makefile into its rules. */
+export const splitJobs = (text: string, path: string): string[] =>
+  text.split(path.includes('.github/') ? /^(?= {2}[\w-]+:)/m : /^(?=[\w%/.-]+:(?!=))/m)
+
+const EXPORT =
+  /(?:\bexport +(\w+) *[:?]?= *|(?<=(?:^|[{,]) {0,40})([A-Z]\w*): +)["']?([\w./-]+)["']?(?= *(?:[,;&}#\r]|$))/gm
+
+const listExports = (text: string) =>
+  Map.groupBy(blankCommentLines(text).matchAll(EXPORT), ([, ofShell, ofYaml = '']) => ofShell ?? ofYaml)
+
+const listSharedExports = memoizeByObject((jobs: readonly string[]) =>
+  listExports(jobs.filter(part => !/^\s*(?:steps|script):|^\t/m.test(part)).join('')),
+)
+
+/** The literal variables that a job or its file exports. If it exports one several times, each value is a row. */
+export function listExportedVariables(job: string, jobs: readonly string[]): ReadonlyMap<string, string>[] {
+  const variables = [...new Map([...listSharedExports(jobs), ...listExports(job)])]
+  const count = Math.min(INPUT_LIMITS.installers.variants, Math.max(1, ...variables.map(([, { length }]) => length)))
+  return Array.from(
+    { length: count },
+    (_, at) => new Map(variables.map(([name, matches]) => [name, (matches[at] ?? matches.at(-1))?.[3] ?? ''])),
+  )
 }
 
 /** Finds the first of some texts that a file has outside of its comments. The fallback is the start of the file. */

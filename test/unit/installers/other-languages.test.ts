@@ -87,6 +87,12 @@ test.each([
   ['justfile', `up:\n  kind create cluster\ne2e: up\n  ${HELM}`],
   ['site.yml', `extra:\n  install_command: ${HELM}`],
   ['action.yml', `inputs:\n  run: { description: a, default: ${HELM} }`],
+  ['main.tf', `output "next" {\n  value = { command = "${HELM}" }\n}`],
+  ['main.tf', `variable "a" {\n  description = "${HELM}"\n}`],
+  ['release.yml', `release:\n  footer: ${HELM}`],
+  ['tool.py', `doc.add_paragraph("${HELM}")`],
+  ['tool.py', `assert "${HELM}" in run(page)`],
+  ['tool.mjs', `expect(page).toContain('${HELM}')`],
   ['issue.yml', `placeholder: ${HELM} --set a=1`],
 ])('%s installs nothing: %s', (path, text) => expect(format(path, text)).toEqual([]))
 
@@ -97,6 +103,34 @@ test.each([
   ['ci.yml', `variables:\n  - name: a\n    value: VALUE\n${azure(`script: ${HELM} --set a=$(a)`)}`, true],
 ])('a diff compares the definitions of the variables in %s: %s', (path, text, isCompared) =>
   expect(read(path, text)[0]?.calls?.some(call => call.text.includes('VALUE'))).toBe(isCompared),
+)
+
+const SETS = `${HELM} --set a=1`
+
+test.each([
+  ['tool.py', `def f():\n  return "${SETS}"`, false],
+  ['tool.py', `lines.append("${SETS}")\nrun(["git", "status"])`, false],
+  ['tool.py', `STEPS = ["${SETS}"]\nfor step in STEPS:\n  print(step)`, false],
+  ['site.mjs', `export default { hero: { command: "${SETS}" } }`, false],
+  ['main.tf', `locals {\n  next = "${SETS}"\n}`, false],
+  ['site.yml', `hero:\n  snippet: ${SETS}`, false],
+  ['tool.py', `STEPS = [\n  "${SETS}",\n]\nfor step in STEPS:\n  os.system(step)`, true],
+  ['tool.py', `def step(line):\n  subprocess.Popen(line)\nstep("${SETS}")`, true],
+  ['tool.py', `assert run(shlex.split("${SETS}")) == 0`, true],
+  ['tool.mjs', `await $\`${SETS}\``, true],
+  ['tool.mjs', `await exec({ line: '${SETS}' })`, true],
+  ['tool', `#!/usr/bin/env ruby\nout = \`${SETS}\``, true],
+  ['Jenkinsfile', `sh label: 'a',\n  script: '${SETS}'`, true],
+  ['Jenkinsfile', `"${SETS}".execute()`, true],
+  ['main.tf', `provisioner "remote-exec" {\n  inline = [\n    "${SETS}",\n  ]\n}`, true],
+  ['main.tf', `locals {\n  a = "${SETS}"\n}\nprovisioner "local-exec" {\n  command = local.a\n}`, true],
+  ['mise.toml', `[tasks]\nship = "${SETS}"`, true],
+  ['Taskfile.yml', `tasks:\n  ship: ${SETS}`, true],
+  ['play.yml', `- ansible.builtin.shell: ${SETS}`, true],
+])('%s with %j shows that it runs the command: %s', (path, text, isRun) =>
+  expect(read(path, text)[0]?.releases.map(({ values, conditions }) => [values.length, !conditions])).toEqual([
+    [Number(isRun), isRun],
+  ]),
 )
 
 const EXTRA = 'helm upgrade --install extra charts/app -n shop'

@@ -9,11 +9,12 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { splitByContext } from '../contexts.ts'
 import type { InstalledRelease, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
+import { assignKubeconfigs, isOnlyForTestCluster } from './clusters.ts'
 import { omitOptionalArguments } from './optional-arguments.ts'
 import { addAppliedOutputs } from './outputs.ts'
 import { BY_HAND } from './passed-variables.ts'
 import type { Paths } from './paths.ts'
-import { createRun, type Job, type Run } from './programs.ts'
+import { createRun, type Job, MAY_BE_TEXT, type Run } from './programs.ts'
 import { type ReadRelease, readHelmCall, toSuffix } from './release.ts'
 import { readSetKeys } from './set-flags.ts'
 import { Budget, type Choices, type Split, Symbols } from './symbols.ts'
@@ -56,29 +57,48 @@ function findSplit(reads: readonly ReadRelease[]): Split | undefined {
   return reads.flatMap(({ call }) => call.guards).find(({ fork }) => fork.isEager)?.fork
 }
 
+/** For the values of a command that may not run. */
+const toUnknowns = ({ values, origin }: InstalledRelease, title: string): Unknown[] =>
+  values.map(layer => ({
+    title,
+    origin,
+    text: JSON.stringify(describeLayer(layer)),
+    keys: 'set' in layer ? readSetKeys(layer.set) : undefined,
+  }))
+
+const mayBeText = ({ call }: ReadRelease): boolean => call.condition === MAY_BE_TEXT
+
+/** A request about an optional release presupposes that it is installed, but not with the values of a mere hint. */
+function doubtTexts(reads: readonly ReadRelease[]): ReadRelease[] {
+  return reads.flatMap(read => {
+    if (!mayBeText(read)) return read
+    if (reads.some(each => !mayBeText(each) && each.name === read.name)) return []
+    const unknown = [...read.release.unknown, ...toUnknowns(read.release, 'a helm command that may only be text')]
+    return { ...read, release: { ...read.release, values: [], unknown, editableFile: undefined } }
+  })
+}
+
 /** Applies a command with --reuse-values to the release that an earlier command installs. */
 function adjust(base: ReadRelease, next: ReadRelease): ReadRelease {
   const { values, unknown } = next.release
   const isCertain = next.call.guards.every(
     ({ fork, arm }, at) => fork.key === base.call.guards[at]?.fork.key && arm === base.call.guards[at]?.arm,
   )
-  const toUnknown = (layer: ValuesLayer): Unknown => ({
-    title: 'a conditional helm upgrade',
-    origin: next.call.origin,
-    text: JSON.stringify(describeLayer(layer)),
-    keys: 'set' in layer ? readSetKeys(layer.set) : undefined,
-  })
   const release = {
     ...base.release,
     values: [...base.release.values, ...(isCertain ? values : [])],
-    unknown: [...base.release.unknown, ...unknown, ...(isCertain ? [] : values.map(toUnknown))],
+    unknown: [
+      ...base.release.unknown,
+      ...unknown,
+      ...(isCertain ? [] : toUnknowns(next.release, 'a conditional helm upgrade')),
+    ],
   }
   return { ...base, release }
 }
 
 /** Returns the different ways in which consecutive commands install each release, as for several clusters without a named context. */
 function listWays(reads: readonly ReadRelease[]): InstalledRelease[][] {
-  const ofAll = listSharedBranches(reads)
+  const ofAll = listSharedBranches(reads).filter(branch => branch !== MAY_BE_TEXT)
   return [
     ...Map.groupBy(
       reads,
@@ -166,6 +186,18 @@ const repeatsCaller = (variant: Variant, variants: readonly Variant[]): boolean 
     called => called.labels.length < variant.labels.length && describeFiles(called) === describeFiles(variant),
   )
 
+/** No one may ever run a script by hand. So a release is optional where none of its callers installs it. */
+function doubtRunByHand(variant: Variant, variants: readonly Variant[]): Variant {
+  const called = variants.filter(each => !isByHand(each)).flatMap(({ releases }) => releases)
+  if (!isByHand(variant) || called.length === 0) return variant
+  const releases = variant.releases.map(release =>
+    !release.namespace || called.some(({ namespace = release.namespace }) => namespace === release.namespace)
+      ? release
+      : { ...release, conditions: [...(release.conditions ?? []), BY_HAND] },
+  )
+  return { ...variant, releases }
+}
+
 function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: Choices) => Symbols): Variant[] {
   const variants: Variant[] = []
   let room = INPUT_LIMITS.installers.variants - 1
@@ -174,8 +206,10 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
     const run = createRun(symbols, paths)
     job.evaluate(run)
     addAppliedOutputs(file, run)
+    assignKubeconfigs(run)
+    run.createsCluster &&= isOnlyForTestCluster(run)
     const results = run.calls.flatMap(call => readHelmCall(omitOptionalArguments(call, file, run), run) ?? [])
-    const reads = results.filter(result => 'release' in result)
+    const reads = doubtTexts(results.filter(result => 'release' in result))
     const split = results.find(result => result.split)?.split ?? findSplit(reads)
     if (split && Math.max(split.options.length - 1, 1) <= room) {
       room -= Math.max(split.options.length - 1, 1)
@@ -206,7 +240,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
       variants.filter(variant => !repeatsCaller(variant, variants)),
       ({ releases, run }) => `${run.createsCluster} ${run.unread.length} ${releases.map(describeRelease)}`,
     ).values(),
-  ].flatMap(([first]) => first ?? [])
+  ].flatMap(([first]) => (first ? doubtRunByHand(first, variants) : []))
 }
 
 /** A diff pairs the texts of two versions by their titles. */

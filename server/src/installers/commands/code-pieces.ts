@@ -55,11 +55,22 @@ function withoutTests(text: string, path: string): string {
   return parts.map(part => (creators.has(part) || needsCreator(part) ? part.replace(/helm/gi, '____') : part)).join('')
 }
 
+const TERRAFORM_BLOCK = /^(?=(?:resource|data|module|locals|provider|terraform|variable|output|check)\b.*\{)/m
+
+/** Terraform only prints its outputs and checks. */
+const withoutOutputs = (text: string): string =>
+  text
+    .split(TERRAFORM_BLOCK)
+    .map(block => (/^(?:output|check)\b/.test(block) ? block.replace(/helm/gi, '____') : block))
+    .join('')
+
 /** `path` decides the language of `text`. */
 export function listCodePieces(text: string, path: string): CodePiece[] {
   if (/\.ya?ml$/.test(path)) return listCodeOfYaml(text)
   const code = withoutTests(text, path)
-  if (/\.(?:tf|tofu|hcl|toml)$/.test(path)) return listCommandLines(code, false)
+  if (/\.(?:tf|tofu|hcl)$/.test(path)) return listCommandLines(withoutOutputs(code), false)
+  // The key of a task of mise can be its name.
+  if (path.endsWith('.toml')) return listCommandLines(code, false).map(piece => ({ ...piece, mayBeText: false }))
   const ofStrings = listCommandLines(code, true)
   if (isProgramFileName(path) || path.endsWith('Tiltfile')) return ofStrings
   // PowerShell often collects the arguments in a list.

@@ -15,7 +15,7 @@ import { parseArguments } from './flags.ts'
 import { placeCall } from './foreign-charts.ts'
 import { withoutMessages } from './messages.ts'
 import type { CodePiece } from './program-strings.ts'
-import type { HelmCall, Job, Run } from './programs.ts'
+import { type HelmCall, type Job, MAY_BE_TEXT, type Run } from './programs.ts'
 import { Scope } from './scope.ts'
 import { parseEmbeddedScript } from './script.ts'
 import { CONDITION, Shell } from './shell.ts'
@@ -82,9 +82,9 @@ export function runForeignCode(pieces: readonly CodePiece[], text: string, file:
   // A list of arguments can also have the subcommand.
   const hasListedVerb = pieces.length === 1 && /["']upgrade["']/.test(text)
   const before = run.calls.length
-  for (const { code, span, condition } of pieces)
+  for (const { code, span, condition, mayBeText } of pieces)
     scope.isolate(() => {
-      scope.set(CONDITION, condition ?? '')
+      scope.set(CONDITION, mayBeText ? MAY_BE_TEXT : (condition ?? ''))
       for (const [, name = ''] of code.matchAll(/\$\{?([A-Za-z_]\w*)/g)) scope.set(name, read(name))
       const plain = code
         .replace(/`[^`]*`/g, PLACEHOLDER)

@@ -3,6 +3,7 @@
 import { once } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { Node } from '../../yaml/tree.ts'
+import { noteTestCluster } from './clusters.ts'
 import { runForeignCode, runForeignStep } from './foreign-code.ts'
 import { childAt, listItems, listJobEntries, parseJobFile, scalarTextOf } from './job-yaml.ts'
 import { combineAxes, type Matrix, type Row, readMatrixValue } from './matrix.ts'
@@ -118,7 +119,7 @@ function findOtherLanguage(step: Node, code: string, context: Context): string |
 function runStep(step: Node, file: ChartFile, context: Context, run: Run): true {
   const { scope } = context
   const code = childAt(step, 'run')
-  if (CLUSTER_ACTION.test(scalarTextOf(childAt(step, 'uses')) ?? '')) run.createsCluster = true
+  if (CLUSTER_ACTION.test(scalarTextOf(childAt(step, 'uses')) ?? '')) noteTestCluster(true, run, scope)
   const { offset } = parseJobFile(file)
   const span = { start: offset + (code ?? step).start, end: offset + (code ?? step).end }
   const written = file.text().slice(span.start, span.end)
@@ -133,7 +134,7 @@ function runStep(step: Node, file: ChartFile, context: Context, run: Run): true 
       const inputs = [step, childAt(step, 'with')].flatMap(node =>
         node?.type === 'mapping' ? listCodeOfMapping(node) : [],
       )
-      const pieces = inputs.map(piece => ({ code: expand(piece.code, context), span }))
+      const pieces = inputs.map(piece => ({ ...piece, code: expand(piece.code, context), span }))
       return runForeignCode(pieces, written, file, scope, run)
     }
     const language = findOtherLanguage(step, code.text, context)

@@ -52,12 +52,14 @@ function runRecipe(name: string, target: Target, file: ChartFile, scope: Scope, 
     if (
       !isOneShell &&
       !run.onCommand &&
-      !/install|upgrade|template|apply|repo|package|push|create|start|sed|yq|cp|mv|>/.test(text)
+      !/install|upgrade|template|apply|repo|package|push|create|start|kind|k3d|minikube|context|kubectx|credentials|kubeconfig|sed|yq|cp|mv|>/.test(
+        text,
+      )
     )
       continue
     const runLine = (): void => {
       // Exported variables of make reach the shell.
-      for (const [, used = ''] of `${text} $HELM_NAMESPACE`.matchAll(/\$\{?([A-Za-z_]\w*)/g))
+      for (const [, used = ''] of `${text} $HELM_NAMESPACE $KUBECONFIG`.matchAll(/\$\{?([A-Za-z_]\w*)/g))
         if (scope.get(used) !== undefined && shellScope.get(used) === undefined)
           shellScope.set(used, expandMake(`$(${used})`, scope))
       shell.runScript(parseEmbeddedScript(text, file, line))

@@ -1,9 +1,11 @@
 /** Finds the variables that a caller passes to a script, to make or to a child pipeline. */
 
+import { distinctBy } from '../../base/distinct-by.ts'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import type { InstallerFiles } from '../plan.ts'
+import { listExportedVariables, splitJobs } from '../unevaluated-text.ts'
 import { isMakefile, MAKE, mayHaveCommands, mentionsScript } from './callers.ts'
 import { toSuffix } from './release.ts'
 import type { Symbols } from './symbols.ts'
@@ -17,13 +19,38 @@ export interface Caller {
 
 const WORD = /(?:"[^"]*"|'[^']*'|\$\{\{[^{}]*\}\}|\$\([^()]*\)|[^\s;&|])+|[;&|]/g
 
+/** The defaults in ${A:-b}, ${A:=b} and make's "A ?= b", which the caller's environment replaces. */
+const listDefaults = memoizeByObject(
+  (file: ChartFile) =>
+    new Map(
+      Array.from(file.text().matchAll(/\b(\w+)(?::[-=]| *\?= *)["']?([^\s"'}]+)/g), ([, name, value]) => [name, value]),
+    ),
+)
+
 /** Returns the commands that pass variables in a file, unless it or the rule around them is for a test. */
 function listPassingCommands(file: ChartFile, callee: ChartFile, { isForTest }: InstallerFiles): Caller[] {
   if (!mentionsScript(file.text(), callee)) return []
   const parts = isMakefile(file) ? file.text().split(/^(?=[\w%/.-]+ *:(?!=))/m) : [file.text()]
+  const jobs = splitJobs(file.text(), file.path)
+  const defaults = file === callee ? undefined : listDefaults(callee)
   return parts
     .filter(part => !CREATES_CLUSTER.test(part) && !isForTest?.(`${file.path}@${/^[\w-]+(?=:)/.exec(part)?.[0] ?? ''}`))
-    .flatMap(part => part.replace(/\\\r?\n/g, ' ').split('\n'))
+    .flatMap(part => splitJobs(part, file.path))
+    .filter(job => mentionsScript(job, callee))
+    .flatMap(job => {
+      const calls = listCalls(job, callee)
+      return listExportedVariables(job, jobs).flatMap(exported => {
+        const replaced = [...exported].filter(([name, value]) => (defaults?.get(name) ?? value) !== value)
+        return calls.map(({ words, variables }) => ({ words, variables: new Map([...replaced, ...variables]) }))
+      })
+    })
+    .filter(({ variables }) => variables.size > 0)
+}
+
+const listCalls = (code: string, callee: ChartFile): Caller[] =>
+  code
+    .replace(/\\\r?\n/g, ' ')
+    .split('\n')
     .filter(line => !/^\s*#|\b(?:echo|printf)\b|##/.test(line) && mentionsScript(line, callee))
     .flatMap(line => (line.match(WORD) ?? []).join('\0').split(/\0[;&|]\0/))
     .flatMap(command => {
@@ -37,16 +64,17 @@ function listPassingCommands(file: ChartFile, callee: ChartFile, { isForTest }: 
         const [, name, value = ''] = /^@?(\w+)=(.*)$/.exec(word.replace(/["']/g, '')) ?? []
         return name && !value.includes(name) ? [[name, /[$`{]/.test(value) ? undefined : value] as const] : []
       })
-      return variables.length > 0 ? { words, variables: new Map(variables) } : []
+      return { words, variables: new Map(variables) }
     })
-}
 
 export const listCallers = memoizeByObject((files: InstallerFiles) =>
   memoize((callee: ChartFile): Caller[] =>
     files.files
       .filter(file => !file.unreadReason && (file === callee ? isMakefile(file) : mayHaveCommands(file)))
       .filter(file => !isMakefile(callee) || file === callee || mayRunMakeIn(file, folderOfPath(callee.path), files))
-      .flatMap(file => listPassingCommands(file, callee, files)),
+      .flatMap(file =>
+        distinctBy(listPassingCommands(file, callee, files), each => `${each.words} ${[...each.variables]}`),
+      ),
   ),
 )
 

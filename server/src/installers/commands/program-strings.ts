@@ -1,8 +1,10 @@
 /** Finds the command lines that a language such as Groovy, Python or JavaScript builds from strings and lists. Each other expression is a placeholder. */
 
+import { once } from '../../base/memoize.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { HELM_COMMAND, RUNNER } from './programs.ts'
+import { findUses, type Token } from './running-strings.ts'
 
 const TOKEN =
   /(?:#|\/\/).*|\/\*[\s\S]*?(?:\*\/|$)|[frb]{0,2}(?:"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)|`(?:[^`\\]|\\[\s\S])+`(?<!\s`)|"(?:[^"\\\n]|\\[\s\S])*"?|'(?:[^'\\\n]|\\[\s\S])*'?)|[\w.]+|\n|[^\s\\]/g
@@ -12,16 +14,13 @@ const FIELD = /(?<![$])#?\{[\w.[\]"']*\}|%(?:\(\w+\))?[sd]/g
 const MESSAGE =
   /echo|print|puts|log|debug|info|warn|error|exception|exit|fail|help|description|message|hint|usage|example|instruction/i
 
-interface Token {
-  text: string
-  start: number
-}
-
 export interface CodePiece {
   code: string
   span: Span
   /** True if it was a list of arguments. */
   isList?: boolean
+  /** True if the file shows no sign that it is run. */
+  mayBeText?: boolean | undefined
   /** Tells apart the pieces that may not run together. */
   condition?: string | undefined
 }
@@ -95,6 +94,7 @@ export function listCommandLines(program: string, hasVariables: boolean): CodePi
   )
   const lines: CodePiece[] = []
   const brackets: string[] = []
+  const uses = once(() => findUses(tokens, hasVariables))
   let resumeAt = 0
   for (const [at, token] of tokens.entries()) {
     if (isOneOf(token, '([{')) brackets.push(token.text)
@@ -105,11 +105,15 @@ export function listCommandLines(program: string, hasVariables: boolean): CodePi
     const isList = !/helm/i.test(token.text)
     if (isList && !before.some(({ text }) => /helm/i.test(text))) continue
     const isInBrackets = (brackets.at(-1) ?? '{') !== '{'
-    if (isProse(token, before, isInBrackets)) continue
+    const use = uses().get(token)
+    if (use === 'shown' || tokens[at + 1]?.text === 'in' || isProse(token, before, isInBrackets)) continue
     const { code, end } = readExpression(tokens, at, isInBrackets)
     const suffix = hasVariables && canGrow(before, tokens.slice(end, end + 2)) ? ` --${PLACEHOLDER}` : ''
     const span = { start: token.start, end: tokens[end]?.start ?? program.length }
-    lines.push({ code: (isList ? 'helm ' : '') + code.trimEnd() + suffix, span, isList })
+    // No one shows a list of arguments. In Ruby and Perl, backticks run their text.
+    const isRun =
+      use || isList || !/\s/.test(token.text) || (token.text[0] === '`' && /^#!.*(?:ruby|perl)/.test(program))
+    lines.push({ code: (isList ? 'helm ' : '') + code.trimEnd() + suffix, span, isList, mayBeText: !isRun })
     resumeAt = end
   }
   return lines.filter(({ code }) => HELM_COMMAND.test(code))

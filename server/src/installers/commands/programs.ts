@@ -8,6 +8,9 @@ import type { Scope } from './scope.ts'
 import { isKnown, nameVariable, ROOT, type Symbols, splitWords } from './symbols.ts'
 import { dirname } from './words.ts'
 
+/** The condition of a command in a string or field that nothing is seen to run. */
+export const MAY_BE_TEXT = 'may be text'
+
 export interface HelmCall {
   /** The arguments, without "install" or "upgrade". */
   words: readonly string[]
@@ -18,6 +21,9 @@ export interface HelmCall {
   condition: string | undefined
   /** HELM_NAMESPACE, if the file sets it. */
   namespace: string | undefined
+  /** The context that an earlier command or a variable selects. */
+  context: string | undefined
+  kubeconfig: string | undefined
   /** The number of files that were written before it. */
   writes: number
 }
@@ -52,6 +58,10 @@ export interface Run {
   passed: Unknown[]
   assumptions: Set<string>
   createsCluster: boolean
+  /** For each command of kind, k3d or minikube, the branches around it that its caller decides. */
+  testClusterUses: Scope['guards'][]
+  /** The last "kubectl config use-context". It is saved in a file, so it outlasts subshells and steps. */
+  context?: { name: string; guards: Scope['guards']; kubeconfig: string | undefined } | undefined
   /** Gets every command with its absolute folder, for a reader of another program than Helm. */
   onCommand?(words: readonly string[], folder: string): void
 }
@@ -70,6 +80,7 @@ export const createRun = (symbols: Symbols, paths: Paths): Run => ({
   passed: [],
   assumptions: new Set(),
   createsCluster: false,
+  testClusterUses: [],
 })
 
 /** Records each file that a path can mean, so that a diff lists its change even if it is not loaded. */

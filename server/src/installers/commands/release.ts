@@ -6,7 +6,7 @@ import type { ChartFile, ValuesLayer } from '../../helm/model/types.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { listKeysOfValues } from '../other-tools/keys.ts'
 import type { ChartReference, InstalledRelease, Unknown } from '../plan.ts'
-import { locateInCommand } from '../unevaluated-text.ts'
+import { blankCommentLines, locateInCommand, splitLogicalLines } from '../unevaluated-text.ts'
 import { resolveChartArgument } from './chart.ts'
 import { type Flag, parseArguments } from './flags.ts'
 import { parseJobFile } from './job-yaml.ts'
@@ -14,7 +14,8 @@ import { findEarlierWrite } from './outputs.ts'
 import { matchFiles, toAbsolute } from './paths.ts'
 import { addProgramPaths, type HelmCall, type Run } from './programs.ts'
 import { readSetFlag, SET_FLAGS } from './set-flags.ts'
-import { isKnown, MARKER, type Split, type Symbols } from './symbols.ts'
+import { HERE, isKnown, MARKER, type Split, type Symbols } from './symbols.ts'
+import { dirname } from './words.ts'
 
 export interface ReadRelease {
   release: InstalledRelease
@@ -84,6 +85,31 @@ function describeSource(text: string): string {
   return text.includes('://') ? 'a URL' : fileNameOfPath(text).replace(/[\ue012-\ue014]/g, '.')
 }
 
+/** Returns the texts of the files that unevaluated code names. A diff also lists a change to one that is not loaded. */
+function readNamedFiles(code: string, folders: readonly string[], run: Run): string[] {
+  const words = new Set(blankCommentLines(code).match(/(?<![\w$.-])[\w.][\w./-]*/g))
+  const paths = [...words]
+    .filter(word => /\w[./]\w/.test(word))
+    .flatMap(word => folders.map(folder => toAbsolute(run.symbols.withDefaults(folder), word)))
+  run.symbols.budget.spend(paths.length)
+  for (const path of paths) addProgramPaths(path, run)
+  const files = new Set(paths.flatMap(path => run.paths.findFile(path) ?? []))
+  return Array.from(files, file => file.unreadReason ?? file.text())
+}
+
+const listWritingLines = memoizeByObject((file: ChartFile) =>
+  splitLogicalLines(file.text()).filter(line => /[>|]/.test(line)),
+)
+
+/** The code that prints an unknown argument, pipes into "-f -", or writes a values file that the repository lacks. */
+function findProducer(text: string, { origin }: HelmCall, symbols: Symbols): string {
+  const isProducer = (line: string) =>
+    text === '-' ? /(?:-f|--values)[ =]-(?!\S)/.test(line) : line.split('>')[1]?.includes(fileNameOfPath(text))
+  const lines = isKnown(fileNameOfPath(text)) ? listWritingLines(origin.file).filter(isProducer) : []
+  const commands = symbols.list(text).flatMap(({ key }) => (key.startsWith('(') ? key : []))
+  return [...commands, ...lines.map(line => line.replace(/(?:>|\|\s*helm\b).*/s, ''))].join('\n')
+}
+
 function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCall, run: Run): Unknown {
   const { symbols, paths } = run
   const words = [program, ...flags.filter(({ name }) => name === 'post-renderer-args').map(({ value }) => value)]
@@ -92,7 +118,9 @@ function readPostRenderer(program: string, flags: readonly Flag[], call: HelmCal
   for (const path of absolutePaths) addProgramPaths(path, run)
   const files = absolutePaths.flatMap(path => paths.findFile(path) ?? [])
   for (const file of files) run.inputs.add(file)
-  const texts = files.map(file => file.unreadReason ?? file.text())
+  const code = files.map(file => file.unreadReason ?? file.text())
+  const folders = [call.folder, ...absolutePaths.map(dirname)]
+  const texts = [...code, ...readNamedFiles([...words.slice(1), ...code].join('\n'), folders, run)]
   return {
     title: flags.some(({ name }) => name === 'show-only') ? 'a filter of helm template' : 'a post-renderer',
     origin: locateInCommand(call.origin, '--post-renderer'),
@@ -109,7 +137,8 @@ function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: s
   const file = path === undefined ? undefined : paths.files.fileAt(path)
   const unknown = toUnknown(text, describeSource(text), call, symbols)
   const isMissing = text !== '-' && symbols.list(text).length === 0
-  if (!file) return { sources: [isMissing ? { ...unknown, why: 'missing' as const } : unknown], split }
+  if (!file)
+    return { sources: [withInputs(isMissing ? { ...unknown, why: 'missing' } : unknown, text, call, run)], split }
   const isPlain = !file.unreadReason && !isEncrypted(file)
   if (isPlain && addedBy === undefined) {
     const writes = findEarlierWrite(file, call, start, run)
@@ -123,6 +152,11 @@ function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: s
     sources: [{ ...unknown, ...cause, text: file.text(), keys: keys?.some(hasPlaceholder) ? undefined : keys }],
     split,
   }
+}
+
+function withInputs(unknown: Unknown, argument: string, call: HelmCall, run: Run): Unknown {
+  const texts = readNamedFiles(findProducer(argument, call, run.symbols), [call.folder, HERE], run)
+  return { ...unknown, text: [unknown.text, ...texts].join('\n') }
 }
 
 function toUnknown(text: string, fallback: string, { origin }: HelmCall, symbols: Symbols): Unknown {
@@ -152,7 +186,7 @@ function readValues(flags: readonly Flag[], chart: ChartReference, call: HelmCal
   )
   if (defaults) sources.push(...findEarlierWrite(defaults, call, start, run))
   for (const { name, value } of flags) {
-    if (name === '') sources.push(toUnknown(value, 'an argument of helm', call, symbols))
+    if (name === '') sources.push(withInputs(toUnknown(value, 'an argument of helm', call, symbols), value, call, run))
     if (name === 'post-renderer' || name === 'show-only') sources.push(readPostRenderer(value, flags, call, run))
   }
   const decides = (source: ValuesLayer | Unknown) =>
@@ -213,7 +247,7 @@ export function readHelmCall(call: HelmCall, run: Run): ReadRelease | { split: S
   if (!best) return branches && { split: branches }
   const toName = (text: string): string | undefined => (/^[a-z\d][a-z\d.-]*$/.test(text) ? text : undefined)
   const { chart, values, unknown, editableFile } = best
-  const context = readFlag('kube-context') ?? ''
+  const context = readFlag('kube-context') ?? symbols.withDefaults(call.context ?? '')
   const names = { name: toName(symbols.withDefaults(name)), namespace: toName(namespace) }
   return {
     release: {

@@ -5,6 +5,7 @@
 
 import type { AndOr, Case, Command, CompoundList, For, If, ParsedScript, Statement, While } from 'unbash'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
+import { noteCluster, readCluster } from './clusters.ts'
 import { matchPattern, type TestContext, testExpression, testWords } from './conditions.ts'
 import { parseArguments } from './flags.ts'
 import { Flow } from './flow.ts'
@@ -13,7 +14,6 @@ import { rootOf } from './paths.ts'
 import {
   addProgramPaths,
   addRepository,
-  createsCluster,
   findSubcommand,
   HELM_COMMAND,
   type HelmCall,
@@ -329,7 +329,7 @@ export class Shell implements TestContext {
     if (program === 'helm') return this.runHelm(words, node)
     this.printed = followOutput(this.piped, program, [...words, ...this.listInputs(node)], run, scope)
     if (mayRunArguments(program)) this.runInnerCode(words, node)
-    if (createsCluster(program, words)) run.createsCluster = true
+    noteCluster(program, words, run, scope)
     noteEdits(program, words, run, scope)
     if (!isKnown(program)) this.hasUnknownCommand = true
     this.output = predictOutput(program, words, path => toAbsoluteInShell(path, this.scope))
@@ -364,6 +364,7 @@ export class Shell implements TestContext {
         guards: scope.guards,
         condition: scope.get(CONDITION),
         namespace: scope.get('HELM_NAMESPACE'),
+        ...readCluster(run, scope),
         writes: run.writes.length,
       }
       if (words[at] === 'template') this.noteOutput(call, node)

@@ -17,12 +17,16 @@ export const CREATES_CLUSTER =
 export const HELM_IN_YAML =
   /helm\w{0,9}[)}"',]*[\s\\]+(?:-.{0,200}?[\s\\]+|secrets )?["']?(?:install|upgrade)\b|helm template .{0,500}\| *kubectl|\bhelm(?:["']?\s+|[\s\S]{0,200}?args:\s+)[-[] ?["']?(?:install|upgrade)|HelmDeploy@|[-_]helm[-_]chart:/i
 
-/** The fields that have text for people. Any other field can have code. */
+/** The fields that have text for people. */
 const PROSE_FIELD =
-  /name$|title|desc|summary|message|msg|placeholder|help|usage|example|note|comment|readme|doc|text|body|label|prompt|answer|annotations|install.?command|^(?:it|value|data|content)$/i
+  /name$|title|desc|summary|message|msg|placeholder|help|usage|example|note|comment|readme|doc|text|body|footer|header|changelog|label|prompt|answer|annotations|install.?command|^(?:it|value|data|content)$/i
 
 /** The key of a list can also be the name of a task, such as "default" or "docs". */
 const PROSE_LIST = /example|usage|notes|help|description|instruction/i
+
+/** The fields that tools run, or whose fields they run. Any other field can have either code or text. */
+const CODE_FIELD =
+  /run|script|cmd|command|exec|shell|args|entrypoint|inline|step|task|hook|^(?:(?:ba|pw)?sh|raw|source|helm|do)$|^(?:before|after|pre|post)/i
 
 type ReadInput = (...names: string[]) => string
 
@@ -109,7 +113,8 @@ function listCodeOfField(value: Node, isForHelm: boolean): CodePiece[] {
   return words[0] === 'helm' ? [{ code: words.join(' '), span: value }] : lines
 }
 
-export function listCodeOfMapping(mapping: MappingNode): CodePiece[] {
+/** With `hasTasks`, the keys are the names of tasks. */
+export function listCodeOfMapping(mapping: MappingNode, hasTasks = false): CodePiece[] {
   const ofSteps = HELM_STEPS.flatMap(({ findInputs, toArguments }) => {
     const inputs = findInputs(mapping)
     if (!inputs) return []
@@ -121,9 +126,13 @@ export function listCodeOfMapping(mapping: MappingNode): CodePiece[] {
     .all.filter(({ key, value }) => !(deref(value)?.type === 'sequence' ? PROSE_LIST : PROSE_FIELD).test(key))
     .filter(({ key }) => key !== 'default' || !isParameter)
   const isForHelm = ['name', 'image'].some(key => readField(mapping, key).includes('helm'))
-  return [...ofSteps, ...fields.flatMap(({ value }) => listCodeOfField(value, isForHelm))].filter(({ code }) =>
-    HELM_COMMAND.test(code),
+  const ofFields = fields.flatMap(({ key, value }) =>
+    listCodeOfField(value, isForHelm).map(piece => ({
+      ...piece,
+      mayBeText: !hasTasks && !CODE_FIELD.test(key) && !piece.code.startsWith('#!'),
+    })),
   )
+  return [...ofSteps, ...ofFields].filter(({ code }) => HELM_COMMAND.test(code))
 }
 
 const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.end <= outer.end
@@ -133,13 +142,15 @@ export function listCodeOfYaml(text: string): CodePiece[] {
     if (!HELM_IN_YAML.test(text.slice(offset, end))) return []
     const document = parseDocument(hideTemplates(text.slice(offset, end)), { templates: true })
     const mappings = listMappings(document.root)
-    const testJobs = (CREATES_CLUSTER.test(document.text) ? mappings : [])
-      .flatMap(mapping => fieldsOf(mapping).all.filter(({ key }) => /^(?:steps|cmds|commands|script)$/.test(key)))
+    const fields = mappings.flatMap(mapping => fieldsOf(mapping).all)
+    const tasks = new Set(fields.flatMap(({ key, value }) => (CODE_FIELD.test(key) ? [value] : [])))
+    const testJobs = (CREATES_CLUSTER.test(document.text) ? fields : [])
+      .filter(({ key }) => /^(?:steps|cmds|commands|script)$/.test(key))
       .map(({ value }) => value)
       .filter(({ start, end }) => CREATES_CLUSTER.test(blankCommentLines(document.text.slice(start, end))))
     return mappings
-      .flatMap(listCodeOfMapping)
+      .flatMap(mapping => listCodeOfMapping(mapping, tasks.has(mapping)))
       .filter(({ code, span }) => !CREATES_CLUSTER.test(code) && !testJobs.some(job => contains(job, span)))
-      .map(({ code, span }) => ({ code, span: { start: offset + span.start, end: offset + span.end } }))
+      .map(({ span, ...piece }) => ({ ...piece, span: { start: offset + span.start, end: offset + span.end } }))
   })
 }

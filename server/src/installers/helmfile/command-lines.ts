@@ -1,12 +1,18 @@
 /** Finds the helmfile commands of scripts and jobs by their text. */
 
 import { isScriptFileName, toTypedPath } from '../../base/file-names.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { ChartFile } from '../../helm/model/types.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { CREATES_CLUSTER } from '../commands/yaml-code.ts'
 import type { InstallerFiles } from '../plan.ts'
-import { blankCommentLines, describeWithDefinitions, splitLogicalLines } from '../unevaluated-text.ts'
+import {
+  blankCommentLines,
+  describeWithDefinitions,
+  listExportedVariables,
+  splitJobs,
+  splitLogicalLines,
+} from '../unevaluated-text.ts'
 import { type PassedFlags, readHelmfileFlags } from './passed-values.ts'
 
 const EXPRESSION = /\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}|\$\([^()]*\)|\$[\w@*]+/g
@@ -17,15 +23,23 @@ const END_OF_JSON_FIELD = /",\s*(?="[^"\n]*":)/g
 const VERB =
   /\s["']?(apply|sync|template|lint|diff|list|status|destroy|build|deps|repos|test|write-values)(?![\w/.=-])/g
 
-function findCommands(job: string): string[] {
+/** The literal variables before a command. */
+const PREFIX = /(?<![\w-])(\w+)=["']?([\w./-]+)["']?(?=(?:[\s\\]+\w+=\S*)*[\s\\]+$)/g
+
+function findCommands(job: string, jobs: readonly string[]) {
   const installing = /\bkubectl\b.{0,200} apply\b/.test(job) ? ['apply', 'sync', 'template'] : ['apply', 'sync']
+  const exported = once(() => listExportedVariables(job, jobs))
   return splitLogicalLines(job)
     .flatMap(line => [...line.matchAll(COMMAND)])
     .filter(({ input, index }) => !MESSAGE.test(input.slice(Math.max(index - 200, 0), index)))
-    .flatMap(([command]) => {
+    .flatMap(({ 0: command, input, index }) => {
       const verbs = Array.from(command.matchAll(VERB), ([, verb = '']) => verb)
       // A variable can have the subcommand.
-      return (verbs.length > 0 ? verbs.some(verb => installing.includes(verb)) : command.includes('$')) ? command : []
+      if (!(verbs.length > 0 ? verbs.some(verb => installing.includes(verb)) : command.includes('$'))) return []
+      const before = input.slice(Math.max(index - 200, 0), index)
+      const inline = Array.from(before.matchAll(PREFIX), ([, name = '', value = '']) => [name, value] as const)
+      const variables = exported().map(ofJob => new Map([...ofJob, ...inline]))
+      return { line: command, job: /^ *([\w-]+):/.exec(job)?.[1] ?? '', variables }
     })
 }
 
@@ -33,22 +47,23 @@ function findCommands(job: string): string[] {
 export const readHelmfileCalls = memoizeByObject((file: ChartFile): (PassedFlags & { job: string })[] => {
   const isCode = isScriptFileName(toTypedPath(file)) || /\.ya?ml$|package\.json$/.test(file.path)
   if (!isCode || file.unreadReason || !/helmfile/i.test(file.text()) || /^releases:/m.test(file.text())) return []
-  const commands = blankCommentLines(file.text())
-    .replace(HELP_TEXT, '')
-    .replace(END_OF_JSON_FIELD, '\n')
-    .split(file.path.includes('.github/') ? /^(?= {2}[\w-]+:)/m : /^(?=[\w%/.-]+:(?!=))/m)
-    .filter(job => !CREATES_CLUSTER.test(job))
-    .flatMap(job => findCommands(job).map(line => ({ line, job: /^ *([\w-]+):/.exec(job)?.[1] ?? '' })))
+  const jobs = splitJobs(
+    blankCommentLines(file.text()).replace(HELP_TEXT, '').replace(END_OF_JSON_FIELD, '\n'),
+    file.path,
+  )
+  const commands = jobs.filter(job => !CREATES_CLUSTER.test(job)).flatMap(job => findCommands(job, jobs))
   const text = describeWithDefinitions(
     commands.map(({ line }) => line),
     file.text(),
   )
   // A variable of a command can have further flags.
   const definitions = splitLogicalLines(text).filter(line => /^(?:export |local )?\w+ *[+?]?[:=]/.test(line))
-  return [...commands, ...definitions.map(line => ({ line, job: '' }))].flatMap(({ line, job }) => {
-    const flags = readHelmfileFlags(line.replace(EXPRESSION, PLACEHOLDER))
-    return flags.length > 0 ? { file, job, flags, text } : []
-  })
+  return [...commands, ...definitions.map(line => ({ line, job: '', variables: undefined }))].flatMap(
+    ({ line, ...call }) => {
+      const flags = readHelmfileFlags(line.replace(EXPRESSION, PLACEHOLDER))
+      return flags.length > 0 || call.variables ? { ...call, file, flags, text } : []
+    },
+  )
 })
 
 export const listHelmfileCalls = ({ files, isForTest }: InstallerFiles): PassedFlags[] =>

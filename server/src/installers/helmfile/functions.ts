@@ -17,7 +17,14 @@ import { createTraced, isTraced, NOWHERE } from '../../helm/model/trace.ts'
 import { isDict, isTruthy, type Value } from '../../helm/model/value.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { attempt } from '../attempt.ts'
-import { dropSources, isWhollyUnknown, markDefault, markSource, UNKNOWN_VARIABLE } from './unknown-values.ts'
+import {
+  dropSources,
+  isWhollyUnknown,
+  listVariables,
+  markDefault,
+  markSource,
+  UNKNOWN_VARIABLE,
+} from './unknown-values.ts'
 import { readDocuments } from './yaml-values.ts'
 
 const toSet = (names: string): ReadonlySet<string> => new Set(names.split(' '))
@@ -79,8 +86,13 @@ function get(path: string, args: readonly Value[]): Value {
   return args.length > 1 ? (args[0] ?? null) : failRendering('a key is missing')
 }
 
-function applyDefault(fallback: Value, [value = null]: readonly Value[]): Value {
-  if (typeof value === 'string' && dropSources(value) === UNKNOWN_VARIABLE) return markDefault(toSprigString(fallback))
+export function applyDefault(
+  fallback: Value,
+  [value = null]: readonly Value[],
+  readDefault: (variable: string, fallback: string) => string,
+): Value {
+  if (typeof value === 'string' && dropSources(value) === UNKNOWN_VARIABLE)
+    return markDefault(readDefault(listVariables(value)[0]?.slice(1) ?? '', toSprigString(fallback)))
   return isTruthy(value) ? value : fallback
 }
 
@@ -117,7 +129,6 @@ export const PURE_FUNCTIONS: Functions = {
   expandSecretRefs: defineFunction('a', value => value),
   // The engine evaluates `or`. This gets its result last, after a description of its arguments.
   or: defineFunction('r*', args => args.at(-1)),
-  default: defineFunction('aa*', applyDefault),
   ternary: defineFunction('aaa', (a, b, condition) => {
     if (isUnknownValue(condition)) return PLACEHOLDER
     return isTruthy(condition) ? a : b

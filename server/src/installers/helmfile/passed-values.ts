@@ -18,18 +18,26 @@ type Flag = [name: string, value: string]
 export interface PassedFlags {
   file: ChartFile
   flags: readonly Flag[]
+  /** The sets of literal variables that a command runs with. Undefined for the definition of a variable. */
+  variables?: readonly ReadonlyMap<string, string>[] | undefined
   /** It changes if a flag can change. */
   text: string
 }
 
 const FLAG =
-  /(?<![\w-])(?:-([ef])|--(file|environment|(?:state-values-)?set(?:-\w+)?|state-values-file|values|post-renderer|(?:sync-)?args))(?:=|["']?,?[\s\\]+)("[^"]*"|'[^']*'|[^\s"')]+(?:"[^"]*"|'[^']*')?[^\s"')]*)/g
+  /(?<![\w-])(?:-([efln])|--(file|environment|selector|namespace|(?:state-values-)?set(?:-\w+)?|state-values-file|values|post-renderer|(?:sync-)?args))(?:=|["']?,?[\s\\]+)("[^"]*"|'[^']*'|[^\s"')]+(?:"[^"]*"|'[^']*')?[^\s"')]*)/g
 
 /** `isForHelm` is set for the arguments that helmfile hands to Helm. A variable that follows no flag can be any flag. */
 export function readHelmfileFlags(text: string, isForHelm = false): Flag[] {
-  const nameOfF = isForHelm ? 'values' : 'file'
-  const flags = [...text.matchAll(FLAG)].flatMap(([, short, long, written = '']): Flag[] => {
-    const name = long ?? (short === 'e' ? 'environment' : nameOfF)
+  const longNames: Record<string, string> = {
+    e: 'environment',
+    f: isForHelm ? 'values' : 'file',
+    l: 'selector',
+    n: 'namespace',
+  }
+  const flags = [...text.matchAll(FLAG)].flatMap(([, short = '', long, written = '']): Flag[] => {
+    const name = long ?? longNames[short] ?? ''
+    if (isForHelm && /^(?:selector|namespace)$/.test(name)) return []
     return name.endsWith('args') ? readHelmfileFlags(written, true) : [[name, written.replace(/["']/g, '')]]
   })
   return isForHelm && /(?<!(?:^|[\s"'])-[\w-]{1,40} +)(?<![^\s"'])\ue000/.test(text)
@@ -62,7 +70,9 @@ function readFileKeys(scope: Scope, caller: string, path: string) {
 /** Returns one source for each flag that sets state values, or else for each that sets the values of releases. */
 export const listPassedValues = (scope: Scope, { file, flags, text }: PassedFlags, isForState: boolean): Unknown[] =>
   flags
-    .filter(([name]) => name !== 'file' && name !== 'environment' && name.startsWith('state') === isForState)
+    .filter(
+      ([name]) => !/^(?:file|environment|selector|namespace)$/.test(name) && name.startsWith('state') === isForState,
+    )
     .map(([name, value]) => {
       const isSet = name.includes('set')
       const read = isSet ? { keys: listSetKeys(value), text: '' } : readFileKeys(scope, file.path, value)

@@ -5,7 +5,7 @@ import { attemptWithBudget, createRenderBudget, RenderError, spendSteps } from '
 import type { ChartFile } from '../../helm/model/types.ts'
 import { canBecomeText, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { splitByContext } from '../contexts.ts'
-import { type Answers, areAnswersCurrent, folderOf, Lookup } from '../lookup.ts'
+import { type Answers, areAnswersCurrent, folderOf, Lookup, nameOf } from '../lookup.ts'
 import { exploreOutcomes } from '../outcomes.ts'
 import type { InstalledRelease, InstallerFiles, InstallerReader, InstallPlan, Unknown } from '../plan.ts'
 import { locateText } from '../unevaluated-text.ts'
@@ -53,9 +53,10 @@ function findRoots(files: readonly ChartFile[], calls: readonly PassedFlags[]): 
   return [...groups.values()].flatMap(([first, ...rest]): Root[] => (first ? [[first, ...rest]] : []))
 }
 
-const createLoader = (lookup: Lookup, environment: string): Loader => ({
+const createLoader = (lookup: Lookup, environment: string, commands: readonly PassedFlags[] = []): Loader => ({
   lookup,
   environment,
+  commands,
   inputs: new Set(),
   decidingInputs: new Set(),
   decide: () => true,
@@ -108,13 +109,20 @@ function evaluateWithCalls(root: Root, loader: Loader, calls: readonly PassedFla
   return result
 }
 
-function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]): InstallPlan[] {
+/** The commands in `possible` can be for the helmfile, and those in `intended` most likely are. */
+type Calls = Record<'possible' | 'intended', readonly PassedFlags[]>
+
+function readRoot(root: Root, lookup: Lookup, { possible, intended }: Calls): InstallPlan[] {
   const [file] = root
   const [budget, reserve] = [createRenderBudget(), createRenderBudget()]
   budget.message = `the helmfile takes more than ${formatCount(budget.steps)} steps to evaluate`
   const evaluations = listEnvironments(createLoader(lookup, DEFAULT_ENVIRONMENT), root).map(name => {
-    const loader = createLoader(lookup, name)
-    const calls = allCalls.filter(call => isForEnvironment(call, name))
+    const loader = createLoader(
+      lookup,
+      name,
+      intended.filter(call => isForEnvironment(call, name)),
+    )
+    const calls = possible.filter(call => call.flags.length > 0 && isForEnvironment(call, name))
     for (const input of [...root, ...calls.map(call => call.file)]) addInput(loader, input)
     const result = attemptWithBudget(budget, () => evaluateWithCalls(root, loader, calls))
     const evaluation = result instanceof RenderError ? toLimitFailure(loader, file, result, reserve) : result
@@ -150,15 +158,21 @@ function readRoot(root: Root, lookup: Lookup, allCalls: readonly PassedFlags[]):
 const cache = new WeakMap<ChartFile, { keys: readonly object[]; answers: Answers; plans: InstallPlan[] }>()
 
 /** The reader runs after each keystroke. It returns the same objects until a file that it looked for changes. */
-function readRootOnce(root: Root, files: InstallerFiles, calls: readonly PassedFlags[]): InstallPlan[] {
+function readRootOnce(root: Root, files: InstallerFiles, calls: Calls): InstallPlan[] {
   const known = cache.get(root[0])
-  const keys = [...root, ...calls]
+  const keys = [...root, ...calls.possible, ...calls.intended]
   const isSame = known?.keys.length === keys.length && known.keys.every((key, i) => key === keys[i])
   if (isSame && areAnswersCurrent(known.answers, files)) return known.plans
   const lookup = new Lookup(files)
   const plans = readRoot(root, lookup, calls).flatMap(splitByContext)
   cache.set(root[0], { keys, answers: lookup.answers, plans })
   return plans
+}
+
+/** Whether a command without -f is next to a helmfile, or its file names the helmfile's folder. */
+function isNear({ file }: PassedFlags, [{ path }]: Root): boolean {
+  const folder = folderOf(path).replace(/\/?helmfile\.d$/, '')
+  return folderOf(file.path) === folder || (folder !== '' && file.text().includes(nameOf(folder)))
 }
 
 export const readHelmfiles: InstallerReader = files => {
@@ -169,8 +183,13 @@ export const readHelmfiles: InstallerReader = files => {
   const placed = new Set(calls.filter(call => roots.some(([file]) => namesFile(call, file))))
   const results = roots.flatMap(root => {
     if (root.some(({ path }) => included.has(path))) return []
-    const ofRoot = calls.filter(call => !placed.has(call) || namesFile(call, root[0]))
-    const plans = readRootOnce(root, files, ofRoot)
+    const possible = calls.filter(call => !placed.has(call) || namesFile(call, root[0]))
+    const isIntended = (call: PassedFlags) =>
+      placed.has(call) || isNear(call, root) || (root === roots[0] && !roots.some(each => isNear(call, each)))
+    const plans = readRootOnce(root, files, {
+      possible,
+      intended: possible.filter(call => call.variables && isIntended(call)),
+    })
     for (const { inputs } of plans) for (const path of inputs) included.add(path)
     return plans
   })

@@ -15,6 +15,7 @@ import { addReleaseData, inheritTemplates, renderReleaseFields } from './release
 import { readHelmfileValues } from './release-values.ts'
 import type { Scope } from './render.ts'
 import { addInput } from './render.ts'
+import { selectRelease } from './selection.ts'
 import { createData, type State, skipsMissingFiles, withValues } from './state.ts'
 import { applyDefaults, isWhollyUnknown, listVariables } from './unknown-values.ts'
 import { asDict, dictAt, itemsAt, locateItem, textAt, textOf } from './yaml-values.ts'
@@ -109,12 +110,14 @@ interface ReleaseList extends State {
   repositories: ReadonlyMap<string, string>
 }
 
-function readRelease({ scope, file, data, spec, values, repositories }: ReleaseList, item: Item): EvaluatedRelease[] {
+function readRelease(list: ReleaseList, item: Item): EvaluatedRelease[] {
+  const { scope, file, data, values, repositories } = list
   spendSteps(50)
   if (isWhollyUnknown(item.value) || [...asDict(item.value).keys()].some(hasPlaceholder))
     failAsUnsupported('a computed release')
   if (!isDict(item.value)) failRendering('a release is not a map')
-  const fields = renderReleaseFields(scope, inheritTemplates(item.value, spec), data, spec)
+  const fields = renderReleaseFields(scope, inheritTemplates(item.value, list.spec), data, list.spec)
+  const { spec, isLeftOut } = selectRelease(scope, fields, list.spec)
   const defaults = dictAt(spec, 'helmDefaults')
   const chart = resolveChart(scope, fields, repositories)
   const patches = listPatches(scope, fields, defaults)
@@ -150,6 +153,7 @@ function readRelease({ scope, file, data, spec, values, repositories }: ReleaseL
       ...(installed === undefined ? [describeSwitch(fields, data)] : []),
     ],
     placeholderSources: groupBySource(listPlaceholderSources(sources)),
+    conditions: isLeftOut ? ['a selector'] : undefined,
     // An unknown state value can enable it.
     isDisabled: installed === false && values.unknown.length === 0,
     skipCrds: (textAt(fields, 'skipCRDs') || textAt(defaults, 'skipCRDs')) === 'true',

@@ -14,7 +14,8 @@ import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { folderOf, type Lookup, nameOf } from '../lookup.ts'
 import type { Decide } from '../outcomes.ts'
 import { type CompiledTemplate, compileTemplate, FUNCTION_PREFIX } from './compile.ts'
-import { followKeys, PURE_FUNCTIONS, withSources } from './functions.ts'
+import { applyDefault, followKeys, PURE_FUNCTIONS, withSources } from './functions.ts'
+import type { PassedFlags } from './passed-values.ts'
 import { isWhollyUnknown, listVariables, markSource } from './unknown-values.ts'
 import { locateItem, parseOnce, textOf } from './yaml-values.ts'
 
@@ -22,6 +23,8 @@ import { locateItem, parseOnce, textOf } from './yaml-values.ts'
 export interface Scope {
   lookup: Lookup
   environment: string
+  /** The commands that install this environment. */
+  commands: readonly PassedFlags[]
   /** Collects the files that were read. */
   inputs: Set<ChartFile>
   /** Those of them that all releases depend on, or else the one whose values are being read. */
@@ -86,6 +89,15 @@ function tpl(run: Run, input: Result, dot: Result): Result {
   return execute({ ...run, definitions: new Map([...run.definitions, ...template.definitions]) }, template, dot)
 }
 
+/** What the commands pass for a variable replaces its default. It is unknown if they disagree. */
+function readDefault(run: Run, variable: string, fallback: string): string {
+  const values = run.commands.flatMap(({ file, variables = [] }) => {
+    if (variables.some(each => each.has(variable))) addInput(run, file)
+    return variables.map(each => each.get(variable) ?? fallback)
+  })
+  return new Set(values).size > 1 ? PLACEHOLDER : (values[0] ?? fallback)
+}
+
 function createFunctions(run: Run): Functions {
   const { lookup, folder, decide } = run
   const withPath = (read: (path: string, written: string) => Result) =>
@@ -106,6 +118,9 @@ function createFunctions(run: Run): Functions {
     if: branch(unknown => unknown, ''),
     and: branch(unknown => unknown, false),
     range: branch(unknown => createDict({ [markSource('key', [unknown])]: unknown }), null),
+    default: defineFunction('aa*', (fallback, args) =>
+      applyDefault(fallback, args, (...read) => readDefault(run, ...read)),
+    ),
     readFile: withPath((_, written) => readFile(run, written)),
     isFile: exists(path => lookup.fileAt(path) !== undefined),
     isDir: exists(path => lookup.isFolder(path)),
