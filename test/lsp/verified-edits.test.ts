@@ -114,6 +114,16 @@ test('A role is not renamed if a file outside of the open folder binds it', asyn
   await assert.rejects(rename(), { message: /^teams\/ada\.yaml may also use the name/ })
 })
 
+test.each([
+  ['deploy.sh', 'kubectl create rolebinding ada --role=loom --user=ada\n'],
+  ['main.tf', 'resource "kubernetes_role_binding" "ada" {\n  role_ref {\n    name = "loom"\n  }\n}\n'],
+])('A role is only renamed if %s does not bind it', async (path, text) => {
+  const bound = await openBase(role('lo|om', 'get'), { [path]: text }, '/base')
+  await assert.rejects(bound.rename(), { message: `${path} uses the name in a way that cannot be renamed safely.` })
+  const unbound = await openBase(role('lo|om', 'get'), { [path]: text.replace('loom', 'loom-admin') }, '/base')
+  assert.equal((await unbound.rename())?.length, 1)
+})
+
 test('A bundle with its own copy of the role does not prevent a rename', async () => {
   const files = { 'release/all.yaml': `${role('loom', 'get')}---\n${BINDING}` }
   const { rename } = await openBase(role('lo|om', 'get'), files, '/base')

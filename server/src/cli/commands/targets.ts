@@ -72,10 +72,14 @@ async function run(args: CliArguments<typeof OPTIONS>, terminal: Terminal): Prom
   return targets.length > 0 ? 0 : 1
 }
 
-function targetText({ name, source, objects, assumptions, gaps, isDisabled }: TargetSummary, { color }: View): string {
+function targetText(
+  { name, source, objects, installs = [], assumptions, gaps, isDisabled }: TargetSummary,
+  { color }: View,
+): string {
   const paint = createPaint(color)
   return [
     `${paint.bold(toPrintableLine(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}${isDisabled ? ', not deployed' : ''}`,
+    ...installs.map(release => paint.dim(`  Installs ${toPrintableLine(release)}`)),
     ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${toPrintableLine(assumptions.join('; '))}`)] : []),
     ...gaps.map(gap => `  ${paint.result('depends', '?')} Not read: ${toPrintableLine(gap)}`),
     '',

@@ -4,6 +4,7 @@ import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { canBeDownloaded, describeAssumedEmpty, type Gap, listUnknownValues, mayAddObjects } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { describeReleases } from '../../workspace/answers/installer-lines.ts'
 import { toReleaseOptions } from '../../workspace/charts/chart-target.ts'
 import { listInputsOfUnknownChanges } from '../../workspace/kustomize/build.ts'
 import { describeUnknownKustomizationFields } from '../../workspace/kustomize/known-fields.ts'
@@ -71,12 +72,14 @@ export function* listTargets(snapshot: Snapshot, options: ExplainOptions): Task<
       ({ object, optional: disabledPart }) => object.kind !== undefined && disabledPart === undefined,
     )
     if (source === 'files' && enabledObjects.length + gaps.length === 0) return []
+    const installs = describeReleases(target, snapshot)
     return {
       name: snapshot.nameOf(path),
       source,
       path,
       objects: enabledObjects.length,
       assumptions: [...collectAssumptions(target), ...describeAssumedEmpty(target.gaps)],
+      ...(installs.length > 0 && { installs }),
       gaps: gaps.map(gap => describeGapAt(gap, snapshot)),
       ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),
       ...(target.isDisabled && { isDisabled: true as const }),

@@ -8,6 +8,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import { isInsideFolder, resolvePath } from '../../workspace/files/paths.ts'
+import { mentionsRole } from '../../workspace/files/role-mentions.ts'
 import type { SourceFile } from '../../workspace/files/source-file.ts'
 import { withUri } from '../../workspace/files/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot/snapshot.ts'
@@ -36,7 +37,7 @@ export function describeFurtherBinding(
   const loaded = [...snapshot.files.values()]
   const file =
     [...loaded.filter(each => !isEvaluated(each) && !isOfOwnChart(each, role)), ...outside].find(each =>
-      mentionsRole(each, role),
+      mentionsRole(each, role.model.metadata.name),
     ) ??
     findDisabledBinding(
       role,
@@ -76,27 +77,6 @@ function findManifestWithBinding(role: IndexedRole, files: readonly SourceFile[]
 function isOfOwnChart({ path }: SourceFile, { object }: IndexedRole): boolean {
   const folder = installedChartOf(object)?.chart.folder
   return folder !== undefined && isInsideFolder(path, folder)
-}
-
-/** How a command, Terraform and the values of a chart name a role. The group is that name, or a variable. */
-const ROLE_MENTIONS = [
-  /rolebinding\b(?:.|\\\n)*?--(?:cluster)?role[= ]+["']?([\w:.${}-]+)/g,
-  /\brole_?ref"?\s*=?\s*\{[^{}]*?\bname"?\s*=\s*"?([\w:.${}-]+)/gi,
-  /(?:[cC]luster_?[rR]ole|[rR]oleName|[rR]oleRef|[eE]xistingRole)\w*(?:\.name)?["']?\s*[:=]\s*["']?([\w:.-]+)/g,
-]
-
-/** A manifest in the text of a script or of Terraform. */
-const EMBEDDED_ROLE_REF = /\broleRef:(?:[^\n]*\n){0,3}?[^\n]*?\bname: *["']?([\w:.${}-]+)/g
-
-function mentionsRole(file: SourceFile, { model: { metadata } }: IndexedRole): boolean {
-  if (!file.text().includes(metadata.name)) return false
-  const text = file.text().replace(/^[ \t]*(?:#|\/\/).*/gm, '')
-  const patterns = isManifestFileName(file.path) ? ROLE_MENTIONS : [...ROLE_MENTIONS, EMBEDDED_ROLE_REF]
-  const names = patterns.flatMap(pattern =>
-    Array.from(text.matchAll(pattern), ([, name = '']) => name.replace(/\}$/, '')),
-  )
-  const isAssigned = [...text.matchAll(/= *["']?([\w:.-]+)/g)].some(([, value]) => value === metadata.name)
-  return names.some(name => name === metadata.name || (isAssigned && /^(?:\$|var\.|local\.|each\.)/.test(name)))
 }
 
 /**

@@ -5,7 +5,7 @@ const STRING = String.raw`(?:"""(?:[^"]|"(?!""))*"""|(?!""")"(?:[^"\\\n]|\\.)*"|
 /** Strings, names and operators. A call can have an effect, and a named argument can choose a file. */
 const ARGUMENTS = String.raw`(?:${STRING}|=(?:sys\.std(?:err|out)|True)|[^()"'\x60=;])*?`
 
-const PRINTER = String.raw`print(?:ln)?|fmt\.Print\w*|(?:console|log|logger|logging)\.(?:log|debug|info|warn|warning|error)`
+const PRINTER = String.raw`print(?:ln)?|fmt\.Print\w*|(?:console|[ks]?log|logger|logging)\.(?:log|[Dd]ebug|[Ii]nfo|[Ww]arn(?:ing)?|[Ee]rror|Print)(?:f|ln)?`
 
 const MESSAGE = new RegExp(
   String.raw`^[ \t]*(?:(?:${PRINTER})\(${ARGUMENTS}\);?|(?:puts|println|Write-(?:Host|Warning|Verbose)) ${STRING})[ \t]*\r?$`,

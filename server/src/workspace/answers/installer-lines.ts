@@ -6,6 +6,7 @@ import type { PlacedStatement } from '../../helm/analysis/call-graph.ts'
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import type { Origin } from '../../helm/model/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { elidePlaceholders } from '../../yaml/placeholder.ts'
 import { findOriginOfKey } from '../charts/deciding-values.ts'
 import type { InstalledChart } from '../charts/install.ts'
 import { installedChartOf } from '../charts/install.ts'
@@ -13,6 +14,7 @@ import { listAccessReaders } from '../charts/policy-lines.ts'
 import { formatLine, lineOfOrigin } from '../snapshot/gap-places.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { groupInputsByKey, inputsOfValues } from '../targets/gap-inputs.ts'
+import type { Target } from '../targets/target.ts'
 
 /** `deciding` are the objects that decide the answer, and `others` those that only have its accounts or pods. */
 export function listInstallerLines(
@@ -28,6 +30,14 @@ export function listInstallerLines(
   )
   return distinctBy(lines, ({ place }) => place)
 }
+
+export const describeReleases = ({ resources }: Target, snapshot: Snapshot): string[] =>
+  [...new Set(resources.map(({ object }) => installedChartOf(object)))].flatMap(installed => {
+    const place = installed && findInstallerLine(installed, new Set(), snapshot)?.place
+    if (!installed || !place) return []
+    const { chart, release } = installed
+    return elidePlaceholders(`chart ${chart.name} at ${place}, release ${release.name}, namespace ${release.namespace}`)
+  })
 
 type Templates = ReadonlySet<string | undefined>
 

@@ -20,7 +20,7 @@ export function namesPath(command: string, path: string): boolean {
   return listPathPrefixes(path).some(prefix => words.some(word => canMeanPath(word, prefix.split('/'))))
 }
 
-const APPLY = /\b(?:kubectl|oc|\$[{(]?KUBECTL[})]?)\b.*\b(?:apply|create|replace)\b/i
+export const APPLY = /\b(?:kubectl|oc|\$[{(]?KUBECTL[})]?)\b.*\b(?:apply|create|replace)\b/i
 
 /** Skaffold and Tilt list their manifests, and then run kubectl. */
 const APPLIES_LIST = /^apiVersion: *skaffold\/|\bk8s_yaml\(/m
@@ -28,6 +28,13 @@ const APPLIES_LIST = /^apiVersion: *skaffold\/|\bk8s_yaml\(/m
 const CONTEXT = /(?:--context[= ]|use-context +)(\S+)/
 
 const APPLIES_NOTHING = /^\W*(?:echo|printf|rm)\b|\b(?:kubectl|oc)\b.*\b(?:delete|diff|get)\b(?!.*\|)/
+
+/** Lists the lines that run kubectl, with their continuation lines and their offsets. */
+export const listKubectlCommands = memoizeByObject((script: SourceFile): { start: number; text: string }[] =>
+  (/kubectl/i.test(script.text()) ? [...script.text().matchAll(/(?:.*\\\r?\n)*.+/g)] : [])
+    .map(({ 0: written, index }) => ({ start: index, text: withoutComments(written.replace(/\\\r?\n/g, ' ')) }))
+    .filter(({ text }) => /kubectl/i.test(text) && !APPLIES_NOTHING.test(text)),
+)
 
 /**
  * Lists the commands by which a script can apply manifests, in one text for each kubectl context. A path can reach kubectl through

@@ -4,6 +4,7 @@ import { isCodeFileName, isProgramFileName } from '../../base/file-names.ts'
 import { buildCallGraph } from '../../helm/analysis/call-graph.ts'
 import { listCodePieces } from '../../installers/commands/code-pieces.ts'
 import { parseJobFile } from '../../installers/commands/job-yaml.ts'
+import { withoutMessages } from '../../installers/commands/messages.ts'
 import { CREATES_CLUSTER } from '../../installers/commands/yaml-code.ts'
 import { listKeysOfValues } from '../../installers/other-tools/keys.ts'
 import { blankCommentLines } from '../../installers/unevaluated-text.ts'
@@ -29,11 +30,13 @@ export const isUnevaluatedProgram = (path: string, text: string): boolean =>
   !CREATES_CLUSTER.test(text) &&
   (!isProgramFileName(path) || hidesCommand(path, text))
 
-const listWords = (text: string): string[] => blankCommentLines(text).match(/[\w-]+/g) ?? []
+const keepCode = (text: string): string => withoutMessages(blankCommentLines(text), '')
+
+const listWords = (text: string): string[] => text.match(/[\w-]+/g) ?? []
 
 /** Creates a test for the --set arguments that a program has. It matches a.b.c=true, and an object such as { b: { c: True } }. */
 export function createSettingTest(text: string): (argument: string) => boolean {
-  const words = listWords(text)
+  const words = listWords(keepCode(text))
   const indexes = Map.groupBy(words.keys(), i => words[i])
   return argument => {
     const [path = '', value] = argument.split('=')
@@ -45,7 +48,7 @@ export function createSettingTest(text: string): (argument: string) => boolean {
 
 /** Finds a key that a changed line names, and that a role or policy reads in a chart whose folder the program names. */
 export function findChangedKey(texts: Versions<string>, charts: Charts): string | undefined {
-  const code = mapVersions(version => blankCommentLines(texts[version]))
+  const code = mapVersions(version => keepCode(texts[version]))
   const lines = mapVersions(version => new Set(code[version].split(/\n|--set\b/).map(line => line.trim())))
   const changedLines = VERSIONS.flatMap(version =>
     [...lines[version]].filter(line => !lines[otherVersion(version)].has(line)),

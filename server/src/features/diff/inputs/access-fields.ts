@@ -3,6 +3,7 @@
  * these are known. For other kinds, words decide, so that an image or a schedule does not count.
  */
 
+import { ENFORCED_LEVEL, forbidsPrivilegedPods } from '../../../analyzers/rbac/analysis/admin-paths/account-steps.ts'
 import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
 import { CLOUD_GRANT } from '../../../base/cloud-grants.ts'
 import { maskImages } from '../../../base/mask-images.ts'
@@ -78,6 +79,9 @@ export function listAccessFields(object: KubernetesObject): AccessField[] {
   const subjects = new Set(fields.filter(isKindOfSubject).map(identifyParent))
   return fields.flatMap((field): AccessField | AccessField[] => {
     if (isWorkload && isUnresolvedIdentity(field, kind)) return { ...field, countsIf: [] }
+    // A privileged pod is a possible path to cluster-admin.
+    if (kind === 'Namespace' && field.path.at(-1) === ENFORCED_LEVEL && forbidsPrivilegedPods(field.text))
+      return { ...field, text: '', countsIf: [] }
     if (OTHER_FIELD.test(field.name)) return []
     if (isCustom && ACCESS_KIND.test(kind))
       return { ...field, text: maskImages(field.text), countsIf: ['added', 'removed'] }

@@ -28,6 +28,8 @@ export interface LineSearch {
   paths?: readonly ReadonlySet<string>[] | undefined
   /** The changed key: "rbac.create". */
   key?: string | undefined
+  /** The kind of the changed object. A further file that names it, such as a patch, comes first. */
+  kind?: string | undefined
   isRemoval?: boolean | undefined
 }
 
@@ -56,10 +58,16 @@ const SEARCH_ORDER = [
 
 /** Returns the first hint as it is, if none of the files has changed. */
 export function findChangedLine(search: LineSearch, snapshots: Versions<Snapshot>): ChangedLine | undefined {
-  const { hints, paths = [], key } = search
+  const { hints, paths = [], key, kind } = search
   const { linesOf, changedPaths } = indexChanges(snapshots)
-  const further = () =>
-    changedPaths().flatMap((path): LineHint[] => (paths.some(set => set.has(path)) ? [{ path }] : []))
+  const hasKind = (path: string) =>
+    Number(Boolean(kind && snapshots.after.project().fileAt(path)?.text().includes(kind)))
+  const further = once(() =>
+    changedPaths()
+      .filter(path => paths.some(set => set.has(path)))
+      .sort((a, b) => hasKind(b) - hasKind(a))
+      .map((path): LineHint => ({ path })),
+  )
   for (const [files, fit] of SEARCH_ORDER.filter(([, fit]) => key || fit === 'none'))
     for (const hint of files === 'hinted' ? hints : further()) {
       const lines = linesOf(hint.path).filter(line => FITS[fit](line, key ?? ''))

@@ -55,7 +55,10 @@ const locateOmission = (
   { hints = [], location, paths, key, change, isRemoval = change.action === 'removes' }: Omission,
   snapshots: Versions<Snapshot>,
 ): ChangedLine | undefined =>
-  findChangedLine({ hints: [...hints, ...hintsOfLocation(location)], paths, key, isRemoval }, snapshots)
+  findChangedLine(
+    { hints: [...hints, ...hintsOfLocation(location)], paths, key, kind: location?.kind, isRemoval },
+    snapshots,
+  )
 
 const hintsOfLocation = (location: DiffLocation | undefined): LineHint[] =>
   location

@@ -101,8 +101,17 @@ function summarizeUncertain(
   const rows = [...guessedRows, ...listUndecidedRows(graph, namePeers), ...listHostNetworkRows(graph, namePeers)]
   const count = rows.flatMap(({ connections }) => connections).length
   if (count === 0) return undefined
+  // One rule for HTTP would otherwise hide a workload that is open to everyone.
+  const open = graph.connections.filter(
+    ({ from, to, verdict }) =>
+      from === graph.otherPods &&
+      to.inScope &&
+      verdict.allowed === 'depends' &&
+      isRestrictedByMesh({ verdicts: [verdict] }),
+  )
+  const ofMesh = open.length > 0 ? `. Istio may let any pod reach ${namePeers(listDestinations(open))}` : ''
   return {
-    title: `${formatQuantity(count, 'connection')} may be allowed, depending on facts that these files do not show`,
+    title: `${formatQuantity(count, 'connection')} may be allowed, depending on facts that these files do not show${ofMesh}`,
     rows,
   }
 }

@@ -6,6 +6,7 @@ import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { findBrokenValuesFiles } from './broken-values.ts'
 import { findCiliumModes } from './cilium-modes.ts'
 import { findCloudGrants } from './cloud-grants.ts'
+import { findCreatedBindings, findOtherDestination } from './kubectl-commands.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
 import { findRejectedBuilds } from './rejected-builds.ts'
 import { findUnexpandedSets } from './unexpanded-sets.ts'
@@ -13,7 +14,13 @@ import { findUnexpandedSets } from './unexpanded-sets.ts'
 type FindDoubts = <T>(context: QueryContext<T>, row: Row<T>) => Task<Condition[]>
 
 /** A selected target is evaluated without the others, and with the values that the user has passed. */
-const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findBrokenValuesFiles, findUnexpandedSets, findOutsideGaps]
+const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [
+  findBrokenValuesFiles,
+  findUnexpandedSets,
+  findOutsideGaps,
+  findCreatedBindings,
+  findOtherDestination,
+]
 
 export const withDoubtsOfRows = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
   mapTask(rows, function* (row) {

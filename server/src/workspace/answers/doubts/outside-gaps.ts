@@ -1,7 +1,14 @@
 /** Finds the unread sources that are in no row, and that the files tie to a query. */
 
 import type { Task } from '../../../base/task.ts'
-import { canScopeHold, destinationOf, type Gap, mayAddObjects, scopeOfDestination } from '../../../cluster/gap.ts'
+import {
+  canScopeHold,
+  destinationOf,
+  type Gap,
+  listNamespacesInValues,
+  mayAddObjects,
+  scopeOfDestination,
+} from '../../../cluster/gap.ts'
 import { isChart } from '../../charts/chart-target.ts'
 import { isSamplePath } from '../../project/test-data.ts'
 import { ANYWHERE, listPolicyKinds } from '../../target-selection/contents.ts'
@@ -61,7 +68,9 @@ function listUnreadFor<T>(source: Target, { cluster }: Row<T>, { snapshot, query
   return source.gaps.filter(gap => {
     if (!mayAddObjects(gap)) return false
     if (gap.isForAnyRow) return true
-    const isAtEnd = namespaces.includes(destinationOf(gap) ?? ANYWHERE)
+    const isAtEnd = [destinationOf(gap) ?? ANYWHERE, ...listNamespacesInValues(gap)].some(name =>
+      namespaces.includes(name),
+    )
     // What an entry point builds in a way that is not evaluated stays in the cluster of its folder.
     if (!isUnexpandedSet(gap)) return isAtEnd && !(isEntryPoint(source) && gap.cause.type === 'unsupported')
     // A configured target says how it is installed.

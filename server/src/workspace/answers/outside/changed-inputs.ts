@@ -26,8 +26,10 @@ export function findChangedOutsideInputs(snapshot: Snapshot, isChanged: (uri: st
   const paths = passed.flatMap(({ uri }) => nameOf(uri) ?? [])
   const folders = [...new Set(paths.filter(hasValues).map(folderOfPath))]
   const installers = listInstallersOf(folders, surroundings).filter(({ path }) => !isChartFile(path))
+  const data = listData(installers, folders, surroundings)
   const inputs = [
     ...installers,
+    ...data,
     ...listOverrides(installers, folders, surroundings),
     ...listValues(paths, surroundings),
   ]
@@ -37,27 +39,36 @@ export function findChangedOutsideInputs(snapshot: Snapshot, isChanged: (uri: st
     changedInputs.map(({ path }) => path),
     surroundings,
   ).filter(file => inputs.includes(file))
-  const needed = [...changedInputs, ...installers, ...builders, ...findSources(installers, surroundings)]
+  // An installer is evaluated with all its values files and tfvars files, also with those that have not changed.
+  const needed = [...changedInputs, ...installers, ...data, ...builders, ...findSources(installers, surroundings)]
   return Array.from(new Set(needed), ({ path }) => uriOf(path))
 }
 
-/** Lists the data files that the installers read, and the builds and patches around them that name one of the folders. */
+/** Lists the data files that the installers read. */
+function listData(
+  installers: readonly SourceFile[],
+  folders: readonly string[],
+  surroundings: Surroundings,
+): SourceFile[] {
+  const charts = [...surroundings.files.keys()].filter(isChartFile).map(folderOfPath)
+  const isForOtherChart = (path: string) => isNamedAfterOne(path, charts) && !isNamedAfterOne(path, folders)
+  const isData = ({ path, text }: SourceFile) =>
+    findChartAround(path, surroundings) === undefined && !/^kind:/m.test(text()) && !isForOtherChart(path)
+  return installers.flatMap(file => listInputsOf(file, surroundings)).filter(isData)
+}
+
+/** Lists the builds and patches around the installers that name one of the folders. */
 function listOverrides(
   installers: readonly SourceFile[],
   folders: readonly string[],
   surroundings: Surroundings,
 ): SourceFile[] {
-  const listInputs = (files: readonly SourceFile[]) => files.flatMap(file => listInputsOf(file, surroundings))
-  const charts = [...surroundings.files.keys()].filter(isChartFile).map(folderOfPath)
-  const isForOtherChart = (path: string) => isNamedAfterOne(path, charts) && !isNamedAfterOne(path, folders)
-  const isData = ({ path, text }: SourceFile) =>
-    findChartAround(path, surroundings) === undefined && !/^kind:/m.test(text()) && !isForOtherChart(path)
   const namesFolder = ({ text }: SourceFile) => folders.some(folder => text().includes(fileNameOfPath(folder)))
   const builders = listBuilders(
     installers.map(({ path }) => path),
     surroundings,
   )
-  return [...listInputs(installers).filter(isData), ...[...builders, ...listInputs(builders)].filter(namesFolder)]
+  return [...builders, ...builders.flatMap(file => listInputsOf(file, surroundings))].filter(namesFolder)
 }
 
 function listValues(paths: readonly string[], surroundings: Surroundings): SourceFile[] {

@@ -7,15 +7,24 @@ import { findDecidingMeshPolicy, findPolicyPath } from '../../explain/istio/step
 import { describeMeshCause, findClosestMeshRule } from '../../explain/istio/words.ts'
 import type { NeededConnection } from '../needed.ts'
 
-export function findMeshDenial(
-  { from, to, podPorts = [], isForAnyPort }: NeededConnection,
-  cluster: ManifestIndex,
-): Pick<Denial, 'reason' | 'deniedAt'> | undefined {
-  const results = (podPorts.length > 0 ? podPorts : [{ protocol: 'TCP', port: undefined }]).map(({ protocol, port }) =>
+const checkPorts = ({ from, to, podPorts = [] }: NeededConnection, cluster: ManifestIndex) =>
+  (podPorts.length > 0 ? podPorts : [{ protocol: 'TCP', port: undefined }]).map(({ protocol, port }) =>
     protocol === 'TCP' ? checkMesh(from, to, port, cluster) : undefined,
   )
+
+export function adviseOnMesh(connection: NeededConnection, cluster: ManifestIndex): string | undefined {
+  const doubt = checkPorts(connection, cluster).find(result => result?.verdict === 'depends')
+  const policy = doubt && findDecidingMeshPolicy(doubt)
+  return policy && `Istio may still deny this connection, because of ${policy.title}.`
+}
+
+export function findMeshDenial(
+  connection: NeededConnection,
+  cluster: ManifestIndex,
+): Pick<Denial, 'reason' | 'deniedAt'> | undefined {
+  const results = checkPorts(connection, cluster)
   const denials = results.filter(result => result?.verdict === 'denied')
-  const [denial] = isForAnyPort && denials.length < results.length ? [] : denials
+  const [denial] = connection.isForAnyPort && denials.length < results.length ? [] : denials
   const policy = denial && findDecidingMeshPolicy(denial)
   if (!policy) return undefined
   const { cause } = denial.shown

@@ -167,8 +167,15 @@ type Proxies = Record<'from' | 'to', MeshProxy>
 /** Two pods whose namespace decides get the same proxy. */
 function listProxies({ from, to, cluster }: Ends): Option<Proxies>[] {
   const sourceOptions = listProxyOptions(from, cluster)
+  const optsOutByAnnotation = (end: Endpoint) => {
+    const proxy = findProxy(end, cluster)
+    return typeof proxy !== 'string' && proxy.missing === 'pod label'
+  }
+  // One version of Istio honors the annotation of both pods, or of neither.
+  const areAlike = from.type === 'pod' && from.namespace === to.namespace && [from, to].every(optsOutByAnnotation)
   return listProxyOptions(to, cluster).flatMap(atDestination =>
     sourceOptions.flatMap(atSource => {
+      if (areAlike && atSource.value !== atDestination.value) return []
       const findShared = ({ on }: Condition) => atDestination.assumed.find(fact => fact.on === on)
       if (atSource.assumed.some(fact => findShared(fact) && findShared(fact)?.holds() !== fact.holds())) return []
       const assumed = [...atDestination.assumed, ...atSource.assumed.filter(fact => !findShared(fact))]

@@ -9,7 +9,9 @@ import { type HeldPermission, isHeldEverywhere } from './held-permissions.ts'
 import { listNamedCreations } from './named-creations.ts'
 import { createStep, listHeldNames, type Step, type StepContext, type StepLister, UNSEEN } from './step.ts'
 
-const ENFORCED_LEVEL = 'pod-security.kubernetes.io/enforce'
+export const ENFORCED_LEVEL = 'pod-security.kubernetes.io/enforce'
+
+export const forbidsPrivilegedPods = (level = ''): boolean => ['baseline', 'restricted'].includes(level)
 
 /** Any account may have a path if its binding is in a source that was not read, or if a template names it. */
 function listUnknownAccountSteps(held: HeldPermission, { cluster }: StepContext): Step[] {
@@ -36,7 +38,7 @@ function listPrivilegedPodSteps(held: HeldPermission, { cluster, find }: StepCon
     createStep([held, ...further], GOAL, () => `${possibility}${cause}`, possibility),
   ]
   if (namespace === '') return toStep('')
-  if (!['baseline', 'restricted'].includes(cluster.namespaceLabels(namespace).get(ENFORCED_LEVEL) ?? ''))
+  if (!forbidsPrivilegedPods(cluster.namespaceLabels(namespace).get(ENFORCED_LEVEL)))
     return toStep(`, because no file enforces Pod Security in ${formatNamespaceName(namespace)}`)
   const [relabel] = ['namespaces', 'namespaces/status'].flatMap(resource =>
     find({ group: '', resource, verbs: ['update', 'patch'], name: namespace }, namespace),
