@@ -4,7 +4,7 @@ import type { PortRange } from '../../api/explanation.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 
 export const MESH_NOTE =
-  'Istio only filters TCP. Where it restricts a connection, UDP and SCTP stay open, and are not listed.'
+  "Istio only filters TCP. Where it restricts a connection, UDP and SCTP stay open, and are not listed. A sidecar's own ports 15020, 15021 and 15090 also stay open, and are only listed if a rule or container names them."
 
 export const isRestrictedByMesh = ({ verdicts }: Pick<Reach, 'verdicts'>): boolean =>
   verdicts.some(({ ingress }) => ingress.isRestrictedByMesh)

@@ -9,6 +9,7 @@
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { combineSides, type PortDecision } from './decision.ts'
 import type { Endpoint, PodEndpoint } from './endpoint.ts'
+import { type AppliedFilter, isFilteredPeer, listFilters } from './filters.ts'
 import { locationsOfEndpoint, peerAsSeenFrom, splitByLocation } from './locations.ts'
 import type { IndexedPolicy, PolicyIndex } from './policies.ts'
 import {
@@ -23,6 +24,7 @@ import {
 } from './policy-set.ts'
 import { findUnevaluatedPolicy, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
 import {
+  addFilters,
   combineLocations,
   decideSide,
   dependencyOnEngine,
@@ -54,6 +56,7 @@ interface PreparedEndpoint extends NumberedEndpoint {
 interface PreparedSide extends SidePolicies {
   set: PolicySet
   engine: SideDecision['engine']
+  filters: readonly AppliedFilter[]
 }
 
 /**
@@ -79,15 +82,17 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     const selectedEnd = side === 'egress' ? prepare(from) : destination
     const peer = side === 'egress' ? destination : prepare(from)
     const sidePolicies = sideFor(side, selectedEnd)
-    if (!index.isCilium || selectedEnd.end.type === 'address' || sidePolicies.policies.length === 0)
-      return decide(sidePolicies, selectedEnd.end, peer.end, sidePolicies.set(peer, destination))
-    return decideLocated(
-      side,
-      sidePolicies,
-      selectedEnd.end,
-      peerAsSeenFrom(selectedEnd.end, peer.end, side),
-      destination,
-    )
+    const decision =
+      !index.isCilium || selectedEnd.end.type === 'address' || sidePolicies.policies.length === 0
+        ? decide(sidePolicies, selectedEnd.end, peer.end, sidePolicies.set(peer, destination))
+        : decideLocated(
+            side,
+            sidePolicies,
+            selectedEnd.end,
+            peerAsSeenFrom(selectedEnd.end, peer.end, side),
+            destination,
+          )
+    return sidePolicies.filters.length === 0 ? decision : applyFilters(decision, sidePolicies.filters, peer.end)
   }
 
   function decide(sidePolicies: PreparedSide, selectedEnd: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
@@ -171,11 +176,20 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
     return {
       side,
       engine: findUnevaluatedPolicy(end, index, side),
+      filters: listFilters(end, index, side),
       isPluginDependent,
       isCilium: index.isCilium,
       ...cachedSet,
     }
   }
+}
+
+const filteredDecisions = memoizeByObject((_: SideDecision) => new Map<string, SideDecision>())
+
+function applyFilters(decision: SideDecision, allFilters: readonly AppliedFilter[], peer: Endpoint): SideDecision {
+  const filters = allFilters.filter(filter => decision.why !== 'loopback' && isFilteredPeer(filter, peer))
+  const [cache, key] = [filteredDecisions(decision), JSON.stringify(filters)]
+  return cache.get(key) ?? getOrAdd(cache, key, addFilters(decision, filters))
 }
 
 function portsKeyOf(end: Endpoint): string {

@@ -122,8 +122,8 @@ export function findUnevaluatedPolicy(
 ): { title: string } | undefined {
   const isForEnd = (policy: OtherPolicy) =>
     end.type === 'pod' &&
-    policy.sides.includes(side) &&
-    (policy.namespace === undefined || policy.namespace === end.namespace || hasPlaceholder(policy.namespace)) &&
+    !policy.filter &&
+    isInScopeOfOtherPolicy(policy, end, side) &&
     mayOtherPolicySelect(policy, end)
   // Cilium only enforces node policies if an option enables them.
   const isForNode = (indexed: IndexedPolicy) =>
@@ -133,6 +133,15 @@ export function findUnevaluatedPolicy(
   const nodePolicy = isNodeEndpoint(end) ? index.adminAndCiliumPolicies.find(isForNode) : undefined
   return index.others.find(isForEnd) ?? nodePolicy ?? findUnevaluatedPart(end, index)
 }
+
+export const isInScopeOfOtherPolicy = (
+  { sides, namespace, filter }: OtherPolicy,
+  pod: PodEndpoint,
+  side: TrafficSide,
+): boolean =>
+  sides.includes(side) &&
+  (namespace === undefined || namespace === pod.namespace || hasPlaceholder(namespace)) &&
+  (!filter?.selector || matchPodLabels(filter.selector, pod, true) !== false)
 
 function findUnevaluatedPart(end: Endpoint, index: PolicyIndex): { title: string } | undefined {
   if (end.type !== 'pod' || !index.isCilium) return undefined

@@ -7,14 +7,21 @@ import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
 import { type Endpoint, isLoopback, isSameAddress, type PodEndpoint } from './endpoint.ts'
 import { locationCondition, locationsOfEndpoint } from './locations.ts'
 import type { PolicyDecision } from './policy-set.ts'
-import { EVERY_PORT, type PortSet, unionOfPorts } from './port-set.ts'
+import { EVERY_PORT, intersectPorts, type PortSet, unionOfPorts } from './port-set.ts'
 import type { SelectedPolicy, TrafficSide } from './selection.ts'
+
+/** The ports that a policy may block, if it is not evaluated and cannot allow anything. */
+export interface FilteredPorts {
+  title: string
+  ports: PortSet<unknown>
+}
 
 export interface SideDecision extends PortDecision {
   why: 'address' | 'unselected' | 'policies' | 'loopback' | 'node-local' | 'host-network' | 'host-network-peer'
   byPolicies: PolicyDecision
   /** A policy that is not evaluated, and that can change the result for every port. */
   engine: { title: string } | undefined
+  filters?: readonly FilteredPorts[]
   /** Unknown facts that the result depends on, apart from the policies' conditions. These are not unread sources. */
   unknownConditions: readonly Condition[]
 }
@@ -136,4 +143,13 @@ export function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDe
   }
   // The remaining unknown facts (`unknownConditions`), such as whether a template enables hostNetwork, can only undo a denial.
   return { ...side, mayAllow: unknownConditions.length > 0 ? addPorts(mayAllow) : mayAllow, mayDeny }
+}
+
+export function addFilters(decision: SideDecision, allFilters: readonly FilteredPorts[]): SideDecision {
+  const filters = allFilters
+    .map(({ title, ports }) => ({ title, ports: intersectPorts(ports, decision.mayAllow) }))
+    .filter(({ ports }) => ports.length > 0)
+  if (filters.length === 0) return decision
+  const blocked = filters.flatMap(({ ports }) => ports).map(range => ({ ...range, reasons: [] }))
+  return { ...decision, filters, mayDeny: unionOfPorts([...decision.mayDeny, ...blocked]) }
 }

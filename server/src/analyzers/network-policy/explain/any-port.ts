@@ -62,7 +62,7 @@ export function evaluateAnyPort(
   // A Service only forwards its own ports, each to another port of the pods.
   const isForwarded = servicePorts !== undefined && declaredPorts.length > 0
   const ends = resolveAt('TCP', 0)
-  const mesh = isForwarded ? undefined : decideMeshPorts(ends.from, ends.to, cluster)
+  const mesh = isForwarded ? undefined : decideMeshPorts(ends.from, ends.to, { cluster, evaluator })
   // Istio only filters TCP. That other ports are open says nothing about a pod that does not listen there.
   const isOnlyTcp = mesh !== undefined && mesh.mayDeny.length > 0 && request.protocol === undefined
   const podPorts = isOnlyTcp ? unionOfPorts([...TCP_PORTS, ...toPortSet(declaredPorts)]) : protocolPorts
@@ -76,7 +76,10 @@ export function evaluateAnyPort(
   return {
     ...exampleEvaluation,
     outcome: { ...exampleEvaluation.outcome, ports: joinPortRanges(portVerdicts.allowed) },
-    ports: { words, notes: isOnlyTcp ? [...notes, 'Istio does not filter UDP or SCTP'] : notes },
+    ports: {
+      words,
+      notes: isOnlyTcp ? [...notes, "Istio does not filter UDP, SCTP, or a sidecar's own ports"] : notes,
+    },
   }
 }
 

@@ -77,7 +77,9 @@ function listCiliumDenials({ from, to }: ConnectionEnds, { evaluator, cluster }:
   }
   // The policies of another engine show that the plugin is probably not Cilium.
   const formatNote = (onPorts: string) =>
-    cluster.otherPolicies.length > 0 ? undefined : `With Cilium's default options: denied${onPorts}${condition}`
+    cluster.otherPolicies.some(({ filter, plaintext }) => !filter && !plaintext)
+      ? undefined
+      : `With Cilium's default options: denied${onPorts}${condition}`
   return [{ ports: subtractPorts(evaluator.connection(from, to).mayAllow, withCilium.mayAllow), findDoubt, formatNote }]
 }
 

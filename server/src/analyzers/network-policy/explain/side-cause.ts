@@ -1,8 +1,8 @@
 /** Finds the rule, policy or special case that causes the verdict for one side and one port. */
 import { allHold, anyHolds, type Condition, hasConditions, holdsAsWritten } from '../../contract/truth.ts'
 import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
-import { type Port, reasonsAtPort } from '../evaluate/port-set.ts'
-import type { SideDecision } from '../evaluate/side-decision.ts'
+import { includesPort, type Port, reasonsAtPort } from '../evaluate/port-set.ts'
+import { dependencyOnEngine, type SideDecision } from '../evaluate/side-decision.ts'
 import type { PlacedRule, PolicyResult, SideResult } from './results.ts'
 
 export function findRuleOfReason({ indexed, rule }: Reason, policies: readonly PolicyResult[]): PlacedRule | undefined {
@@ -22,6 +22,8 @@ type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by' | 'ruling'>
 export function findSideCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
   const { why, byPolicies, engine: unevaluatedPolicy, unknownConditions: unknownFacts } = decision
   if (unevaluatedPolicy) return { why: 'other-engine', conditions: unknownFacts, likely: 'allowed' }
+  const filter = decision.filters?.find(({ ports }) => ports.some(range => includesPort(range, port)))
+  if (filter) return { why: 'other-engine', conditions: dependencyOnEngine(filter), likely: 'allowed' }
   const policyVerdict = verdictAtPort(byPolicies, port)
   // The exemptions for the pod's node and hostNetwork are not the cause if a rule already decides the port.
   const isDecidedByRule =

@@ -4,6 +4,7 @@ import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { listFilters } from '../evaluate/filters.ts'
 import { describeMeshRole } from '../evaluate/istio/check.ts'
 import { withCiliumLabels } from '../evaluate/peer.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
@@ -74,7 +75,8 @@ export function findPodDistinctions(
         distinguishingTitle,
         flags,
         admitsBlocks && pod.doubtedIn && listSourceReplacingServices(pod, pod.doubtedIn),
-        index.others.length > 0 && SIDES.map(side => findUnevaluatedPolicy(pod, index, side)?.title),
+        index.others.length > 0 &&
+          SIDES.map(side => [findUnevaluatedPolicy(pod, index, side)?.title, listFilters(pod, index, side)]),
         cluster.meshPolicies.length > 0 && describeMeshRole(pod, cluster),
       ])
     },

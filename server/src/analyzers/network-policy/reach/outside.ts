@@ -50,11 +50,7 @@ export function createOutsideVerdicts(
       const numberSide = (each: TrafficSide) =>
         sides.numberSide(each, (each === side && doubt(example)) || evaluator.side(each, from, to))
       // An example does not stand for its range in Istio's ipBlocks.
-      const mesh = decideMeshPorts(
-        side === 'ingress' ? { ...example, title, ip: undefined } : from,
-        to,
-        context.cluster,
-      )
+      const mesh = decideMeshPorts(side === 'ingress' ? { ...example, title, ip: undefined } : from, to, context)
       return {
         title,
         ranges,

@@ -32,7 +32,7 @@ export function* evaluateClassPairs(
   context: ReachContext,
 ): Task<Pairs> {
   const { evaluator, sides, verdicts } = context
-  const decideMesh = createMeshDecisions(context.cluster)
+  const decideMesh = createMeshDecisions(context)
   const isInMesh = classes.some(({ pod }) => isInAmbientMesh(pod))
   const numberSide = (side: TrafficSide) => (from: Endpoint, to: Endpoint) => {
     const decision = evaluator.side(side, from, to)

@@ -62,7 +62,10 @@ export function probeConnections(probe: Probe, furtherPods: readonly PodEndpoint
       if (!pod) return undefined
       const [from, to] = side === 'egress' ? [pod, named] : [named, pod]
       const numberSide = (each: TrafficSide) => sides.numberSide(each, evaluator.side(each, from, to))
-      const ingress = sides.addMesh(numberSide('ingress'), decideMeshPorts(from, to, probe.cluster))
+      const ingress = sides.addMesh(
+        numberSide('ingress'),
+        decideMeshPorts(from, to, { cluster: probe.cluster, evaluator }),
+      )
       return table.verdicts[table.numberOf(numberSide('egress'), ingress)]
     },
   }

@@ -255,7 +255,8 @@ export const listDenialReasons = ({ mayDeny }: SideDecision, allowed: PortSet<un
  * it.
  */
 export function describeSideDependency(decision: SideDecision): string | undefined {
-  const { engine: unevaluatedPolicy, why, unknownConditions: unknownFacts } = decision
+  const { why, unknownConditions: unknownFacts } = decision
+  const unevaluatedPolicy = decision.engine ?? decision.filters?.[0]
   if (unevaluatedPolicy || (why !== 'policies' && why !== 'node-local')) return unevaluatedPolicy?.title
   const uncertainRanges = uncertainPorts(decision)
   if (uncertainRanges.length === 0) return undefined

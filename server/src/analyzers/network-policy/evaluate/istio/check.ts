@@ -23,12 +23,13 @@ import {
   bypassesOutbound,
   findProxy,
   listAnnotatedPorts,
+  listDeclaredSidecarPorts,
   listTrafficAnnotations,
   type MeshProxy,
   mayBeGateway,
 } from './enrollment.ts'
 import type { Identity, MeshConnection } from './match.ts'
-import { findPodPolicies, listMtlsModes, type PodPolicies } from './policies.ts'
+import { findPodPolicies, listMtlsModes, listPlaintextRules, type PodPolicies } from './policies.ts'
 
 /** One reading, with its result. */
 export interface MeshReading extends Authorization {
@@ -117,7 +118,8 @@ export function listDistinctPorts(from: Endpoint, to: PodEndpoint, cluster: Mani
       .flatMap(({ policy }) => policy.rules.flatMap(listMeshFields))
       .flatMap(({ attribute, values }) => (attribute === 'destination.port' ? values : []))
     const withModes = authentications.flatMap(({ policy }) => [...policy.modes.keys()])
-    return [...[...inRules, ...withModes].map(Number), ...listAnnotatedPorts(from, pod, cluster)]
+    const inPlaintext = listPlaintextRules(pod, cluster).flatMap(({ ports = [] }) => ports)
+    return [...[...inRules, ...withModes].map(Number), ...inPlaintext, ...listAnnotatedPorts(from, pod, cluster)]
   })
   return [...new Set(named.filter(port => Number.isInteger(port) && port > 0 && port < 65536)), OTHER_PORT]
 }
@@ -147,9 +149,9 @@ function listReadings(ends: Ends, assumed: readonly Condition[]): MeshReading[] 
     const readings =
       proxies.to === 'none' || isBypassed
         ? [{ ...unchecked, assumed: [] }]
-        : listCheckedReadings(ends, proxies, policies).map(reading =>
-            isKubelet ? { ...reading, assumed: [...NO_PROBE, ...reading.assumed] } : reading,
-          )
+        : listTransports(ends, proxies)
+            .flatMap(transport => listCheckedReadings(ends, proxies, policies, transport))
+            .map(reading => (isKubelet ? { ...reading, assumed: [...NO_PROBE, ...reading.assumed] } : reading))
     // Istio lets the kubelet's health probes pass.
     return [...readings, ...(isKubelet ? [{ ...unchecked, assumed: [] }] : [])].map(reading => ({
       ...reading,
@@ -206,25 +208,38 @@ function listProxyOptions(end: Endpoint, cluster: ManifestIndex): Option<MeshPro
 
 export const formatEnrollmentFact = ({ subject }: UnknownEnrollment): string => `whether ${subject} is in the mesh`
 
+/** The value is true if the source's proxy does not use Istio's mTLS. Which DestinationRule it picks is not evaluated. */
+function listTransports({ to, port, cluster }: Ends, proxies: Proxies): Option<boolean>[] {
+  const isEnvoy = proxies.to === 'sidecar' && (proxies.from === 'sidecar' || proxies.from === 'gateway')
+  const rule = isEnvoy && listPlaintextRules(to, cluster).find(({ ports }) => ports?.includes(port) ?? true)
+  if (!rule) return [{ value: false, assumed: [] }]
+  const assume = (verb: string) => holdsOnlyIf(`whether ${rule.title} applies`, `${rule.title} ${verb}`)
+  return [
+    { value: true, assumed: assume('applies') },
+    { value: false, assumed: assume('does not apply') },
+  ]
+}
+
 function listCheckedReadings(
   { from, to, port, cluster }: Ends,
   proxies: Proxies,
   policies: PodPolicies,
+  { value: isPlaintext, assumed }: Option<boolean>,
 ): MeshReading[] {
   const isZtunnel = proxies.to === 'ztunnel'
   const isOutside = proxies.from === 'none' || (proxies.from === 'sidecar' && bypassesOutbound(from, to, port, cluster))
   const modes = proxies.to === 'gateway' ? [GATEWAY_MODE] : listMtlsModes(policies, to, port)
   const direct = modes.map(({ mode, policy, conditions }): MeshReading => {
     // ztunnel always uses mTLS within the mesh.
-    const isDisabled = mode === 'DISABLE' && !isZtunnel
+    const isDisabled = isPlaintext || (mode === 'DISABLE' && !isZtunnel)
     const withinMesh = isDisabled ? 'without mTLS' : undefined
     const plaintext = isOutside ? 'outside' : withinMesh
     const connection = { from, port, isZtunnel, identity: plaintext ? undefined : readIdentity(from) }
     const authorization =
-      mode === 'STRICT' && isOutside && policy
+      mode === 'STRICT' && plaintext && policy
         ? { ...decideAs('denied', { type: 'strict', policy }), policies: [] }
         : applyAuthorizations(policies.authorizations, connection)
-    return { ...authorization, connection, plaintext, assumed: conditions }
+    return { ...authorization, connection, plaintext, assumed: [...assumed, ...conditions] }
   })
   const mayUseWaypoint = !isOutside && (policies.hasWaypoint || (isZtunnel && policies.targeting.length > 0))
   const isIndirect = mayUseWaypoint || (proxies.to === 'gateway' && policies.targeting.length > 0)
@@ -283,6 +298,7 @@ export function describeMeshRole(pod: PodEndpoint, cluster: ManifestIndex) {
   return {
     proxy: [findProxy(pod, cluster), listTrafficAnnotations(pod), mayBeGateway(pod)],
     policies: [...applied, ...targeting.map(({ title }) => title), ...(hasWaypoint ? ['waypoint'] : [])],
+    ports: applied.length > 0 ? [listDeclaredSidecarPorts(pod), listPlaintextRules(pod, cluster)] : [],
     account: readIdentity(pod)?.account,
   }
 }

@@ -85,7 +85,10 @@ export const readPodAnnotations = (pod: Endpoint): ReadonlyMap<string, string> =
   pod.type === 'pod' && pod.workload ? readAnnotations(pod.workload) : new Map()
 
 /** The ports of a sidecar's own health checks and metrics. */
-const SIDECAR_PORTS = [15020, 15021, 15090]
+export const SIDECAR_PORTS = [15020, 15021, 15090]
+
+export const listDeclaredSidecarPorts = ({ ports }: PodEndpoint): number[] =>
+  SIDECAR_PORTS.filter(sidecarPort => ports.some(({ port }) => port === sidecarPort))
 
 const TRAFFIC = 'traffic.sidecar.istio.io/'
 
@@ -112,11 +115,14 @@ export function bypassesOutbound(from: Endpoint, to: PodEndpoint, port: number, 
 /** The annotation has the port that the source dials, which is that of a Service. */
 function listSkippedPodPorts(from: Endpoint, to: PodEndpoint, cluster: ManifestIndex): number[] {
   const excluded = readPorts(from, 'excludeOutboundPorts')
-  if (!excluded) return []
+  return excluded ? toPodPorts(excluded, to, cluster) : []
+}
+
+export function toPodPorts(dialed: number[], to: PodEndpoint, cluster: ManifestIndex): number[] {
   const entries = listServicesOfPod(to, cluster).flatMap(({ ports, isHeadless }) => (isHeadless ? [] : ports))
-  if (entries.length === 0) return excluded
+  if (entries.length === 0) return dialed
   return entries
-    .filter(({ port }) => excluded.includes(port))
+    .filter(({ port }) => dialed.includes(port))
     .flatMap(({ port, targetPort = port }) =>
       typeof targetPort === 'number' ? targetPort : (to.ports.find(({ name }) => name === targetPort)?.port ?? []),
     )

@@ -16,7 +16,7 @@ import {
 import { type MeshPolicy, readMeshPolicy } from '../../model/istio/read.ts'
 import { matchPodLabels } from '../doubts.ts'
 import { listServicesOfPod, type PodEndpoint } from '../endpoint.ts'
-import { GATEWAY_LABEL } from './enrollment.ts'
+import { GATEWAY_LABEL, toPodPorts } from './enrollment.ts'
 
 export interface AppliedPolicy {
   policy: MeshPolicy
@@ -106,6 +106,19 @@ function isTargeted(pod: PodEndpoint, policy: MeshPolicy, waypoint: string | und
     return kind === 'Gateway' && waypoint !== undefined ? name === waypoint : name.includes('waypoint')
   })
 }
+
+/** Lists the DestinationRules that may turn off mTLS for the pod's clients. Without `ports`, they do so for all ports. */
+export const listPlaintextRules = (pod: PodEndpoint, cluster: ManifestIndex): { title: string; ports?: number[] }[] =>
+  cluster.otherPolicies.flatMap(({ title, plaintext }) => {
+    if (!plaintext) return []
+    const { host, ports } = plaintext
+    const services = listServicesOfPod(pod, cluster)
+    const isForPod = (services.length > 0 ? services : [pod])
+      .map(({ name }) => `${name}.${pod.namespace}.svc`)
+      .some(name => (host.startsWith('*') ? `${name}.cluster.local`.endsWith(host.slice(1)) : host.startsWith(name)))
+    if (!isForPod && !hasPlaceholder(host)) return []
+    return { title, ...(ports && { ports: toPodPorts(ports, pod, cluster) }) }
+  })
 
 export interface MtlsMode {
   mode: string
