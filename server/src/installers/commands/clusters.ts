@@ -28,7 +28,7 @@ export function noteCluster(program: string, words: readonly string[], run: Run,
 }
 
 /** The context and the kubeconfig of a helm command without flags for them. */
-export function readCluster({ context }: Run, scope: Scope): Pick<HelmCall, 'context' | 'kubeconfig'> {
+export function readKubeContext({ context }: Run, scope: Scope): Pick<HelmCall, 'context' | 'kubeconfig'> {
   const kubeconfig = scope.get('KUBECONFIG')
   const isCurrent = context && context.kubeconfig === kubeconfig && isWithin(scope.guards, context.guards)
   return { context: scope.get('HELM_KUBECONTEXT') || (isCurrent ? context.name : undefined), kubeconfig }

@@ -5,7 +5,7 @@
 
 import type { AndOr, Case, Command, CompoundList, For, If, ParsedScript, Statement, While } from 'unbash'
 import { fileNameOfPath, folderOfPath } from '../../base/file-names.ts'
-import { noteCluster, readCluster } from './clusters.ts'
+import { noteCluster, readKubeContext } from './clusters.ts'
 import { matchPattern, type TestContext, testExpression, testWords } from './conditions.ts'
 import { parseArguments } from './flags.ts'
 import { Flow } from './flow.ts'
@@ -364,7 +364,7 @@ export class Shell implements TestContext {
         guards: scope.guards,
         condition: scope.get(CONDITION),
         namespace: scope.get('HELM_NAMESPACE'),
-        ...readCluster(run, scope),
+        ...readKubeContext(run, scope),
         writes: run.writes.length,
       }
       if (words[at] === 'template') this.noteOutput(call, node)

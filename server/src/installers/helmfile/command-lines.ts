@@ -13,7 +13,7 @@ import {
   splitJobs,
   splitLogicalLines,
 } from '../unevaluated-text.ts'
-import { type PassedFlags, readHelmfileFlags } from './passed-values.ts'
+import { type PassedFlags, readHelmfileFlags } from './passed-flags.ts'
 
 const EXPRESSION = /\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}|\$\([^()]*\)|\$[\w@*]+/g
 const COMMAND = /(?:\$[({]?)?\bhelmfile(?:[)}"',]*\s|-args:)(?:"[^"]*"|'[^']*'|\{\{[^{}]*\}\}|[^;&|])*/gi

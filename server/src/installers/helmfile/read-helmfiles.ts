@@ -19,7 +19,8 @@ import {
   toLimitFailure,
 } from './environment.ts'
 import { mergeGuesses, mergeOutcomes } from './merge-outcomes.ts'
-import { listFlagValues, listPassedValues, type PassedFlags } from './passed-values.ts'
+import { listFlagValues, type PassedFlags } from './passed-flags.ts'
+import { listPassedValues } from './passed-values.ts'
 import type { EvaluatedRelease } from './releases.ts'
 import { addInput } from './render.ts'
 import { type Loader, NO_VALUES } from './state.ts'

@@ -15,7 +15,7 @@ import { folderOf, type Lookup, nameOf } from '../lookup.ts'
 import type { Decide } from '../outcomes.ts'
 import { type CompiledTemplate, compileTemplate, FUNCTION_PREFIX } from './compile.ts'
 import { applyDefault, followKeys, PURE_FUNCTIONS, withSources } from './functions.ts'
-import type { PassedFlags } from './passed-values.ts'
+import type { PassedFlags } from './passed-flags.ts'
 import { isWhollyUnknown, listVariables, markSource } from './unknown-values.ts'
 import { locateItem, parseOnce, textOf } from './yaml-values.ts'
 

@@ -3,7 +3,7 @@
 import type { Dict } from '../../helm/model/value.ts'
 import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { nameOf } from '../lookup.ts'
-import { listFlagValues, type PassedFlags } from './passed-values.ts'
+import { listFlagValues, type PassedFlags } from './passed-flags.ts'
 import { addInput, type Scope } from './render.ts'
 import { applyDefaults } from './unknown-values.ts'
 import { dictAt, textAt, textOf } from './yaml-values.ts'

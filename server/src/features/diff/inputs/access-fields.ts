@@ -3,12 +3,12 @@
  * these are known. For other kinds, words decide, so that an image or a schedule does not count.
  */
 
-import { ENFORCED_LEVEL, forbidsPrivilegedPods } from '../../../analyzers/rbac/analysis/admin-paths/account-steps.ts'
 import { ROLES_AND_BINDINGS } from '../../../analyzers/rbac/reads.ts'
 import { CLOUD_GRANT } from '../../../base/cloud-grants.ts'
 import { maskImages } from '../../../base/mask-images.ts'
 import { isMeshPolicy, NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { findPodPath, groupOfApiVersion } from '../../../cluster/pod-places.ts'
+import { ENFORCED_LEVEL, forbidsPrivilegedPods } from '../../../kubernetes/pod-security.ts'
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import { INSTALLER_ANNOTATION } from '../../../objects/installer-annotations.ts'
 import { type KubernetesObject, readWrittenText } from '../../../objects/object.ts'

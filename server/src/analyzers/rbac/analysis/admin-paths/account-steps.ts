@@ -2,16 +2,13 @@
 
 import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
+import { ENFORCED_LEVEL, forbidsPrivilegedPods } from '../../../../kubernetes/pod-security.ts'
 import { formatNamespaceName } from '../../../shared/quoting.ts'
 import { MASTERS } from '../../evaluate/decide.ts'
 import { GOAL, toEntranceKey } from './entrances.ts'
 import { type HeldPermission, isHeldEverywhere } from './held-permissions.ts'
 import { listNamedCreations } from './named-creations.ts'
 import { createStep, listHeldNames, type Step, type StepContext, type StepLister, UNSEEN } from './step.ts'
-
-export const ENFORCED_LEVEL = 'pod-security.kubernetes.io/enforce'
-
-export const forbidsPrivilegedPods = (level = ''): boolean => ['baseline', 'restricted'].includes(level)
 
 /** Any account may have a path if its binding is in a source that was not read, or if a template names it. */
 function listUnknownAccountSteps(held: HeldPermission, { cluster }: StepContext): Step[] {
