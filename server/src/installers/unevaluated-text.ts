@@ -4,6 +4,9 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import type { ChartFile, Origin } from '../helm/model/types.ts'
 
+/** A here-document that is only printed. */
+export const HELP_TEXT = /\bcat <<-? ?["']?(\w+)["']?(?: 1?>&2)?\r?\n[\s\S]*?(?:\n[ \t]*\1\b|$)/g
+
 /** Keeps the offsets. */
 export const blankCommentLines = (text: string): string =>
   text.replace(/^[ \t]*(?:#|\/\/).*/gm, line => ' '.repeat(line.length))
@@ -50,8 +53,14 @@ const listSharedExports = memoizeByObject((jobs: readonly string[]) =>
 )
 
 /** The literal variables that a job or its file exports. If it exports one several times, each value is a row. */
-export function listExportedVariables(job: string, jobs: readonly string[]): ReadonlyMap<string, string>[] {
-  const variables = [...new Map([...listSharedExports(jobs), ...listExports(job)])]
+export function listExportedVariables(
+  job: string,
+  jobs: readonly string[],
+  isCaller: (step: string) => boolean,
+): ReadonlyMap<string, string>[] {
+  // The field env of a step is only for that step.
+  const steps = job.split(/^(?= *- )/m).filter((step, at) => at === 0 || !/\benv:/.test(step) || isCaller(step))
+  const variables = [...new Map([...listSharedExports(jobs), ...listExports(steps.join(''))])]
   const count = Math.min(INPUT_LIMITS.installers.variants, Math.max(1, ...variables.map(([, { length }]) => length)))
   return Array.from(
     { length: count },

@@ -9,7 +9,7 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { splitByContext } from '../contexts.ts'
 import type { InstalledRelease, InstallPlan, Unknown } from '../plan.ts'
 import { findMentionedCharts, toUnreadRelease } from '../unread-releases.ts'
-import { assignKubeconfigs, isOnlyForTestCluster } from './clusters.ts'
+import { assignContexts, isOnlyForTestCluster } from './clusters.ts'
 import { omitOptionalArguments } from './optional-arguments.ts'
 import { addAppliedOutputs } from './outputs.ts'
 import { BY_HAND } from './passed-variables.ts'
@@ -206,7 +206,7 @@ function explore(job: Job, file: ChartFile, paths: Paths, symbolsFor: (choices: 
     const run = createRun(symbols, paths)
     job.evaluate(run)
     addAppliedOutputs(file, run)
-    assignKubeconfigs(run)
+    assignContexts(run)
     run.createsCluster &&= isOnlyForTestCluster(run)
     const results = run.calls.flatMap(call => readHelmCall(omitOptionalArguments(call, file, run), run) ?? [])
     const reads = doubtTexts(results.filter(result => 'release' in result))

@@ -3,7 +3,7 @@
 import { parseArguments } from './flags.ts'
 import { createsCluster, type HelmCall, type Run } from './programs.ts'
 import type { Scope } from './scope.ts'
-import { isKnown } from './symbols.ts'
+import { isKnown, type Symbols } from './symbols.ts'
 
 /** Whether a command in the branches `inner` always follows one in the branches `outer`. */
 const isWithin = (inner: Scope['guards'], outer: Scope['guards']): boolean =>
@@ -34,17 +34,39 @@ export function readKubeContext({ context }: Run, scope: Scope): Pick<HelmCall, 
   return { context: scope.get('HELM_KUBECONTEXT') || (isCurrent ? context.name : undefined), kubeconfig }
 }
 
-/** One kubeconfig can have any of the named contexts. So only several different ones stand for clusters. */
-export function assignKubeconfigs({ calls, symbols }: Run): void {
-  const names = calls.map(({ words, kubeconfig }) => {
-    const flag = parseArguments(words, symbols).flags.findLast(({ name }) => name === 'kubeconfig')
-    const path = symbols.withDefaults(flag?.addedBy ?? flag?.value ?? kubeconfig ?? '')
-    const name = /[^/]*$/.exec(path.replace(/\/(?:kube)?config$|\.(?:ya?ml|conf\w*|kubeconfig)$/, ''))?.[0] ?? ''
-    return /^\w/.test(name) && isKnown(name) ? name : undefined
-  })
-  if (new Set(names.filter(Boolean)).size > 1) for (const [at, call] of calls.entries()) call.context ??= names[at]
+function nameKubeconfig({ words, kubeconfig }: HelmCall, symbols: Symbols): string | undefined {
+  const flag = parseArguments(words, symbols).flags.findLast(({ name }) => name === 'kubeconfig')
+  const path = symbols.withDefaults(flag?.addedBy ?? flag?.value ?? kubeconfig ?? '')
+  const name = /[^/]*$/.exec(path.replace(/\/(?:kube)?config$|\.(?:ya?ml|conf\w*|kubeconfig)$/, ''))?.[0] ?? ''
+  return /^\w/.test(name) && isKnown(name) ? name : undefined
+}
+
+/**
+ * Two contexts or kubeconfigs can be two users of one cluster. They only stand for clusters if both get the same release.
+ * Otherwise it is not known which of their releases are together.
+ */
+export function assignContexts({ calls, symbols }: Run): void {
+  const names = calls.map(call => call.context ?? nameKubeconfig(call, symbols))
+  const countNames = (indexes: Iterable<number>) => new Set(Array.from(indexes, at => names[at]).filter(Boolean)).size
+  const releases = calls.map(({ words }) => parseArguments(words, symbols).name)
+  const areSeveral = countNames(calls.keys()) > 1
+  const areClusters = Map.groupBy(calls.keys(), at => releases[at])
+    .values()
+    .some(indexes => countNames(indexes) > 1)
+  for (const [at, call] of calls.entries()) {
+    call.context = areClusters ? names[at] : undefined
+    if (areSeveral && !areClusters) call.condition ||= `the context ${names[at]}`
+  }
 }
 
 /** A script that only creates a cluster if its caller asks for one also installs its releases in others. */
-export const isOnlyForTestCluster = ({ calls, testClusterUses }: Run): boolean =>
-  calls.every(call => testClusterUses.some(guards => isWithin(call.guards, guards)))
+export function isOnlyForTestCluster({ calls, testClusterUses }: Run): boolean {
+  // Both branches can create one, each with its own tool.
+  const hasAlternative = ({ fork, arm }: Scope['guards'][number]) =>
+    testClusterUses.flat().some(guard => guard.fork.key === fork.key && guard.arm !== arm)
+  const uses = testClusterUses.map(guards => guards.filter(guard => !hasAlternative(guard)))
+  // A command in another branch of the same choice is usually a further subcommand for that cluster, such as "restart".
+  const isInChoice = (call: HelmCall, { fork }: Scope['guards'][number]) =>
+    fork.isExpected || call.guards.some(guard => guard.fork.key === fork.key)
+  return calls.every(call => uses.some(guards => guards.every(guard => isInChoice(call, guard))))
+}

@@ -55,7 +55,8 @@ function withoutTests(text: string, path: string): string {
   return parts.map(part => (creators.has(part) || needsCreator(part) ? part.replace(/helm/gi, '____') : part)).join('')
 }
 
-const TERRAFORM_BLOCK = /^(?=(?:resource|data|module|locals|provider|terraform|variable|output|check)\b.*\{)/m
+const TERRAFORM_BLOCK =
+  /^(?=[ \t]*resource +"|(?:resource|data|module|locals|provider|terraform|variable|output|check)\b.*\{)/m
 
 /** Terraform only prints its outputs and checks. */
 const withoutOutputs = (text: string): string =>
@@ -64,11 +65,18 @@ const withoutOutputs = (text: string): string =>
     .map(block => (/^(?:output|check)\b/.test(block) ? block.replace(/helm/gi, '____') : block))
     .join('')
 
+/** Writes the here-document of a provisioner's command as a string, with the same offsets. */
+const quoteHeredocs = (text: string): string =>
+  text.replace(
+    /(?<=\bcommand *= *)(<<-?(\w{3,}))(\r?\n[\s\S]*?\n[ \t]*)\2\b/g,
+    (_, start: string, word: string, body: string) => '"""'.padEnd(start.length) + body + '"""'.padEnd(word.length),
+  )
+
 /** `path` decides the language of `text`. */
 export function listCodePieces(text: string, path: string): CodePiece[] {
   if (/\.ya?ml$/.test(path)) return listCodeOfYaml(text)
   const code = withoutTests(text, path)
-  if (/\.(?:tf|tofu|hcl)$/.test(path)) return listCommandLines(withoutOutputs(code), false)
+  if (/\.(?:tf|tofu|hcl)$/.test(path)) return listCommandLines(quoteHeredocs(withoutOutputs(code)), false)
   // The key of a task of mise can be its name.
   if (path.endsWith('.toml')) return listCommandLines(code, false).map(piece => ({ ...piece, mayBeText: false }))
   const ofStrings = listCommandLines(code, true)

@@ -39,7 +39,7 @@ function listPassingCommands(file: ChartFile, callee: ChartFile, { isForTest }: 
     .filter(job => mentionsScript(job, callee))
     .flatMap(job => {
       const calls = listCalls(job, callee)
-      return listExportedVariables(job, jobs).flatMap(exported => {
+      return listExportedVariables(job, jobs, step => mentionsScript(step, callee)).flatMap(exported => {
         const replaced = [...exported].filter(([name, value]) => (defaults?.get(name) ?? value) !== value)
         return calls.map(({ words, variables }) => ({ words, variables: new Map([...replaced, ...variables]) }))
       })

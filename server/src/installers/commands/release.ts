@@ -155,7 +155,10 @@ function readValuesFile({ value: text, addedBy }: Flag, call: HelmCall, start: s
 }
 
 function withInputs(unknown: Unknown, argument: string, call: HelmCall, run: Run): Unknown {
-  const texts = readNamedFiles(findProducer(argument, call, run.symbols), [call.folder, HERE], run)
+  const producer = findProducer(argument, call, run.symbols)
+  // The YAML template of a generated file is compared as a values file.
+  const code = unknown.why === 'missing' ? producer.replace(/\S+\.ya?ml\b/g, '') : producer
+  const texts = readNamedFiles(code, [call.folder, HERE], run)
   return { ...unknown, text: [unknown.text, ...texts].join('\n') }
 }
 

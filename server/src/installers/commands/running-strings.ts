@@ -11,10 +11,10 @@ type Statement = readonly Token[]
 
 /** The steps, functions and arguments that run code, besides those of `RUNNER`. */
 const SHELL =
-  /^(?:\$|(?:ba|z|s)?sh|bat|pwsh|eval|sudo|local|qx|inline|program)$|shell|popen|script|check_output|invoke/i
+  /^(?:\$|(?:ba|z|s)?sh|bat|pwsh|eval|sudo|local|qx|inline|program)$|shell|popen|script|check_output|get(?:status)?output|invoke/i
 const KEYWORD =
   /^(?:for|of|in|if|else|await|async|export|const|let|var|my|final|String|def|function|return|self|this|local|env)$/
-const ONLY_TEXT = /^(?:assert|expect|print|console)|paragraph|heading|markdown/i
+const ONLY_TEXT = /^(?:assert|expect|print(?:f|ln)?$|console$)|paragraph|heading|markdown/i
 
 /** A brace starts a block, unless it is an argument or an item. */
 function splitStatements(tokens: readonly Token[]): Statement[] {
@@ -62,13 +62,19 @@ function findRunStatements(statements: readonly Statement[], hasVariables: boole
   return runStatements
 }
 
+/** A variable, a key or a part of a string with such a name shows nothing. */
+const isShowing = ({ text }: Token, at: number, statement: Statement): boolean =>
+  /^[\w.]+$/.test(text) &&
+  text.split('.').some(name => ONLY_TEXT.test(name)) &&
+  (text === 'assert' || statement[at + 1]?.text === '(')
+
 /** Tokens that are missing from the result have no sign of either use. */
 export function findUses(tokens: readonly Token[], hasVariables: boolean): Map<Token, 'run' | 'shown'> {
   const statements = splitStatements(tokens)
   const run = findRunStatements(statements, hasVariables)
   return new Map(
     statements.flatMap(statement => {
-      const use = run.has(statement) ? 'run' : listNames(statement).some(name => ONLY_TEXT.test(name)) && 'shown'
+      const use = run.has(statement) ? 'run' : statement.some(isShowing) && 'shown'
       return use ? statement.map(token => [token, use] as const) : []
     }),
   )

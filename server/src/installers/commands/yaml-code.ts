@@ -26,7 +26,7 @@ const PROSE_LIST = /example|usage|notes|help|description|instruction/i
 
 /** The fields that tools run, or whose fields they run. Any other field can have either code or text. */
 const CODE_FIELD =
-  /run|script|cmd|command|exec|shell|args|entrypoint|inline|step|task|hook|^(?:(?:ba|pw)?sh|raw|source|helm|do)$|^(?:before|after|pre|post)/i
+  /run|script|cmd|command|exec|shell|args|entrypoint|inline|step|task|hook|pipeline|^(?:(?:ba|pw)?sh|raw|source|helm|do|deploy|install)$|^(?:before|after|pre|post)/i
 
 type ReadInput = (...names: string[]) => string
 

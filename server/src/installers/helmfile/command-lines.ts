@@ -9,16 +9,16 @@ import type { InstallerFiles } from '../plan.ts'
 import {
   blankCommentLines,
   describeWithDefinitions,
+  HELP_TEXT,
   listExportedVariables,
   splitJobs,
   splitLogicalLines,
 } from '../unevaluated-text.ts'
 import { type PassedFlags, readHelmfileFlags } from './passed-flags.ts'
 
-const EXPRESSION = /\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}|\$\([^()]*\)|\$[\w@*]+/g
+const EXPRESSION = /`[^`]*`|\$?\{\{[^{}]*\}\}|\$\{[^{}]*\}|\$\([^()]*\)|\$[\w@*]+/g
 const COMMAND = /(?:\$[({]?)?\bhelmfile(?:[)}"',]*\s|-args:)(?:"[^"]*"|'[^']*'|\{\{[^{}]*\}\}|[^;&|])*/gi
 const MESSAGE = /\b(?:echo|printf?|(?:log|info|warn|err|die)\w*)[ (][^;&|]*$|\s#|^\W*(?:name|desc\w*|summary|body):/i
-const HELP_TEXT = /\bcat <<-? ?["']?(\w+)["']?(?: 1?>&2)?\r?\n[\s\S]*?(?:\n[ \t]*\1\b|$)/g
 const END_OF_JSON_FIELD = /",\s*(?="[^"\n]*":)/g
 const VERB =
   /\s["']?(apply|sync|template|lint|diff|list|status|destroy|build|deps|repos|test|write-values)(?![\w/.=-])/g
@@ -28,7 +28,7 @@ const PREFIX = /(?<![\w-])(\w+)=["']?([\w./-]+)["']?(?=(?:[\s\\]+\w+=\S*)*[\s\\]
 
 function findCommands(job: string, jobs: readonly string[]) {
   const installing = /\bkubectl\b.{0,200} apply\b/.test(job) ? ['apply', 'sync', 'template'] : ['apply', 'sync']
-  const exported = once(() => listExportedVariables(job, jobs))
+  const exported = once(() => listExportedVariables(job, jobs, step => /helmfile/i.test(step)))
   return splitLogicalLines(job)
     .flatMap(line => [...line.matchAll(COMMAND)])
     .filter(({ input, index }) => !MESSAGE.test(input.slice(Math.max(index - 200, 0), index)))

@@ -2,6 +2,7 @@
 
 import { folderOfPath } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { HELP_TEXT } from '../../installers/unevaluated-text.ts'
 import { canMeanPath, withoutComments } from './named-by-script.ts'
 import { isInsideFolder, listPathPrefixes } from './paths.ts'
 import type { SourceFile } from './source-file.ts'
@@ -31,7 +32,15 @@ const APPLIES_NOTHING = /^\W*(?:echo|printf|rm)\b|\b(?:kubectl|oc)\b.*\b(?:delet
 
 /** Lists the lines that run kubectl, with their continuation lines and their offsets. */
 export const listKubectlCommands = memoizeByObject((script: SourceFile): { start: number; text: string }[] =>
-  (/kubectl/i.test(script.text()) ? [...script.text().matchAll(/(?:.*\\\r?\n)*.+/g)] : [])
+  (/kubectl/i.test(script.text())
+    ? [
+        ...script
+          .text()
+          .replace(HELP_TEXT, text => text.replace(/./g, ' '))
+          .matchAll(/(?:.*\\\r?\n)*.+/g),
+      ]
+    : []
+  )
     .map(({ 0: written, index }) => ({ start: index, text: withoutComments(written.replace(/\\\r?\n/g, ' ')) }))
     .filter(({ text }) => /kubectl/i.test(text) && !APPLIES_NOTHING.test(text)),
 )

@@ -10,7 +10,7 @@ import { EVERY_PORT } from './port-set.ts'
 import { isInScopeOfOtherPolicy, type TrafficSide } from './selection.ts'
 import type { FilteredPorts } from './side-decision.ts'
 
-export type AppliedFilter = FilteredPorts & Pick<Filter, 'peers'>
+export type AppliedFilter = FilteredPorts & Pick<Filter, 'peers' | 'openNamespaces'>
 
 export function listFilters(pod: Endpoint, index: PolicyIndex, side: TrafficSide): AppliedFilter[] {
   if (pod.type !== 'pod') return []
@@ -18,7 +18,8 @@ export function listFilters(pod: Endpoint, index: PolicyIndex, side: TrafficSide
     const { title, filter } = policy
     if (!filter || !isInScopeOfOtherPolicy(policy, pod, side)) return []
     if (filter.needsSidecar && !mayHaveSidecar(pod)) return []
-    return { title, peers: filter.peers, ports: listFilteredPorts(filter, pod) }
+    const openNamespaces = filter.openNamespaces?.map(name => (name === '.' ? pod.namespace : name))
+    return { title, peers: filter.peers, openNamespaces, ports: listFilteredPorts(filter, pod) }
   })
 }
 
@@ -33,7 +34,8 @@ function listFilteredPorts({ port, needsSidecar }: Filter, pod: PodEndpoint): Fi
   return number === undefined ? ports : ports.map(range => ({ ...range, first: number, last: number }))
 }
 
-export function isFilteredPeer({ peers }: AppliedFilter, peer: Endpoint): boolean {
+export function isFilteredPeer({ peers, openNamespaces }: AppliedFilter, peer: Endpoint): boolean {
   if (peer.type === 'address') return peers !== 'addresses without a Service' || !peer.isApiServer
+  if (openNamespaces?.includes(peer.namespace)) return false
   return peers === 'all' || (peers === 'addresses' && peer.hostNetwork)
 }

@@ -2,14 +2,14 @@
 
 import { isNamedParticipant, type Participant } from '../../../analyzers/contract/reads.ts'
 import { isAdminRequest } from '../../../api/admin-request.ts'
-import { isScriptFileName, toTypedPath } from '../../../base/file-names.ts'
+import { folderOfPath, isScriptFileName, toTypedPath } from '../../../base/file-names.ts'
 import { completedTask, type Task } from '../../../base/task.ts'
 import { type Gap, IN_ALL_NAMESPACES } from '../../../cluster/gap.ts'
 import { CREATES_CLUSTER } from '../../../installers/commands/yaml-code.ts'
 import { dependsOnTargetNamespace } from '../../../objects/applied-to.ts'
 import { ANY_NAMESPACE } from '../../../request/model/normalize.ts'
 import { nameInWorkTree } from '../../files/named-by-script.ts'
-import { resolvePath } from '../../files/paths.ts'
+import { isInsideFolder, resolvePath } from '../../files/paths.ts'
 import { APPLY, listKubectlCommands, namesPath } from '../../files/script-commands.ts'
 import type { SourceFile } from '../../files/source-file.ts'
 import { isSamplePath } from '../../project/test-data.ts'
@@ -85,6 +85,16 @@ const toBindingGap = ({ file, start }: Command): Gap => ({
   scope: IN_ALL_NAMESPACES,
 })
 
+/** A script that has such a path next to it means that one. */
+function appliesFile({ file, text }: Command, path: string, snapshot: Snapshot): boolean {
+  const name = nameInWorkTree(path, snapshot)
+  if (!APPLY.test(text) || !/\s(?:-R?[fk]|--filename|--kustomize)\b/.test(text) || !namesPath(text, name)) return false
+  const folder = folderOfPath(file.path)
+  const isNamedNeighbor = (neighbor: SourceFile) =>
+    isInsideFolder(neighbor.path, folder) && namesPath(text, neighbor.path.slice(folder.length + 1))
+  return isInsideFolder(path, folder) || !snapshot.files.values().some(isNamedNeighbor)
+}
+
 /** A row puts the objects without a namespace into that of the request. A script can apply them to another one. */
 export function findOtherDestination<T>({ snapshot, query, options }: QueryContext<T>, row: Row<T>): Task<Condition[]> {
   const { assumedNamespace, cluster, value } = row
@@ -94,8 +104,7 @@ export function findOtherDestination<T>({ snapshot, query, options }: QueryConte
     .filter(dependsOnTargetNamespace)
     .map(({ uri }) => resolvePath(uri))
   for (const path of paths) {
-    const name = nameInWorkTree(path, snapshot)
-    const commands = snapshot.memo(listCommands).filter(({ text }) => APPLY.test(text) && namesPath(text, name))
+    const commands = snapshot.memo(listCommands).filter(command => appliesFile(command, path, snapshot))
     const [first] = commands
     if (!first || commands.some(({ namespace = assumedNamespace }) => namespace === assumedNamespace)) continue
     const file = snapshot.nameOf(path)
