@@ -32,7 +32,7 @@ test('a click before the server runs opens the view, whose first page says what 
   expect(vscode.window.withProgress).toHaveBeenCalledOnce()
 
   activity.onDidChange.mock.lastCall?.[0]('Reading files: 2 of 9')
-  const webview = { html: '', onDidReceiveMessage: vi.fn() }
+  const webview = { html: '', onDidReceiveMessage: vi.fn(), postMessage: vi.fn() }
   vscode.window.registerWebviewViewProvider.mock.lastCall?.[1].resolveWebviewView({ webview, onDidDispose: vi.fn() })
   expect(webview.html).toContain('Reading files: 2 of 9...')
 })
