@@ -71,7 +71,8 @@ test('a configuration in a subfolder does not hide the targets of the other file
 })
 
 test('served prints all objects that are built, also those that no answer needs', async () => {
-  const chart = await runWith(CONFIGURED, 'served --target test')
+  assert.match((await runWith(CONFIGURED, 'served --target test')).stdout, /\nkey: HIDDEN /)
+  const chart = await runWith(CONFIGURED, 'served --target test --show-values')
   assert.match(chart.stdout, /kind: Widget\nmetadata:\n {2}name: trial\n {2}namespace: test\nkey: UNKNOWN\n/)
   const overlay = await runWith(FILES, 'served --kustomize live')
   assert.match(overlay.stdout, /name: carol.*kind: Widget\nmetadata:\n {2}name: widget\n {2}namespace: live\n/s)
