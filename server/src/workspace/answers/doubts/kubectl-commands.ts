@@ -14,7 +14,7 @@ import { APPLY, listKubectlCommands, namesPath } from '../../files/script-comman
 import type { SourceFile } from '../../files/source-file.ts'
 import { isSamplePath } from '../../project/test-data.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
-import { isAccessQuery, isFinalValue, listDecidingPolicies, type QueryContext } from '../context.ts'
+import { isFinalValue, listDecidingPolicies, type QueryContext } from '../context.ts'
 import { findOriginObjects } from '../origins.ts'
 import type { Condition, Row } from '../rows.ts'
 import { createRemedy } from '../scenarios/trials.ts'
@@ -98,8 +98,9 @@ function appliesFile({ file, text }: Command, path: string, snapshot: Snapshot):
 /** A row puts the objects without a namespace into that of the request. A script can apply them to another one. */
 export function findOtherDestination<T>({ snapshot, query, options }: QueryContext<T>, row: Row<T>): Task<Condition[]> {
   const { assumedNamespace, cluster, value } = row
-  if (!assumedNamespace || options.namespace !== undefined || !isAccessQuery(query) || query.isObserved)
-    return completedTask([])
+  // A role in another namespace does not allow the request either.
+  const isDenial = query.type === 'api' && !query.isAllowed(value)
+  if (!assumedNamespace || options.namespace !== undefined || isDenial || query.isObserved) return completedTask([])
   const paths = findOriginObjects(listDecidingPolicies(query, value), cluster)
     .filter(dependsOnTargetNamespace)
     .map(({ uri }) => resolvePath(uri))
