@@ -39,11 +39,11 @@ test('Outside of a release, the README advises installing the packed file, and n
   assert.doesNotMatch(page, /(npx|npm i|npm install)( -\S+)* whichrule/)
 })
 
-test('The installed package is under 15.5 MB, without source maps and internal declarations', () => {
+test('The installed package is under 15 MB, without source maps and internal declarations', () => {
   const folder = join(openProjectWithPackage().cwd, 'node_modules')
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   const bytes = paths.reduce((sum, path) => sum + statSync(join(folder, path)).size, 0)
-  assert.ok(bytes < 15_500_000, `${bytes} bytes`)
+  assert.ok(bytes < 15_000_000, `${bytes} bytes`)
   assert.deepEqual(paths.filter(path => /\.(map|ts)$/.test(path)).sort(), [
     'whichrule/dist/cache.d.ts',
     'whichrule/dist/index.d.ts',
