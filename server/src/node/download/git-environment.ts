@@ -30,7 +30,7 @@ export const createGitEnvironment = (): NodeJS.ProcessEnv => ({
   GIT_CONFIG_PARAMETERS: [process.env.GIT_CONFIG_PARAMETERS, ...REWRITES].filter(Boolean).join(' '),
   GIT_SSH_COMMAND: GUARDED_SSH,
   WHICHRULE_SSH_COMMAND: process.env.GIT_SSH_COMMAND,
-  // Password prompts are disabled, because there is no terminal. So an SSH key with a passphrase must be in an agent.
+  // There is no terminal, so prompts are disabled. An SSH key with a passphrase must be loaded into ssh-agent.
   GIT_TERMINAL_PROMPT: '0',
   GIT_ASKPASS: '',
   GCM_INTERACTIVE: 'never',
