@@ -6,7 +6,8 @@ import { type Condition, hasVerdict, isDefinite, type Row } from '../rows.ts'
 import { findBrokenValuesFiles } from './broken-values.ts'
 import { findCiliumModes } from './cilium-modes.ts'
 import { findCloudGrants } from './cloud-grants.ts'
-import { findCreatedBindings, findOtherDestination } from './kubectl-commands.ts'
+import { findCreatedBindings } from './created-bindings.ts'
+import { findOtherDestination } from './kubectl-commands.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
 import { findRejectedBuilds } from './rejected-builds.ts'
 import { findUnexpandedSets } from './unexpanded-sets.ts'
@@ -14,13 +15,10 @@ import { findUnexpandedSets } from './unexpanded-sets.ts'
 type FindDoubts = <T>(context: QueryContext<T>, row: Row<T>) => Task<Condition[]>
 
 /** A selected target is evaluated without the others, and with the values that the user has passed. */
-const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [
-  findBrokenValuesFiles,
-  findUnexpandedSets,
-  findOutsideGaps,
-  findCreatedBindings,
-  findOtherDestination,
-]
+const OF_UNSELECTED_ROWS: readonly FindDoubts[] = [findBrokenValuesFiles, findUnexpandedSets, findOutsideGaps]
+
+/** A script's commands belong to no target, so selecting one does not leave them out. */
+const OF_SCRIPTS: readonly FindDoubts[] = [findCreatedBindings, findOtherDestination]
 
 export const withDoubtsOfRows = <T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Row<T>[]> =>
   mapTask(rows, function* (row) {
@@ -39,7 +37,8 @@ function* listConditions<T>(context: QueryContext<T>, row: Row<T>): Task<readonl
   // A list has no verdict that a first doubt would qualify, and Cilium's mode concerns all its entries.
   if (!isDefinite(row))
     return [...row.conditions, ...(context.query.type === 'list' ? yield* findCiliumModes(context, row) : [])]
-  for (const findDoubts of [findCiliumModes, ...(context.selection.selected.length > 0 ? [] : OF_UNSELECTED_ROWS)]) {
+  const ofOtherTargets = context.selection.selected.length > 0 ? [] : OF_UNSELECTED_ROWS
+  for (const findDoubts of [findCiliumModes, ...ofOtherTargets, ...OF_SCRIPTS]) {
     const conditions = yield* findDoubts(context, row)
     if (conditions.length > 0) return conditions
   }
