@@ -48,10 +48,12 @@ export function compareConnections({ snapshot, options }: OpenFolder): Compariso
     explainInput(request, snapshot, options).find(answer => answer.kind === 'network-policy'),
   )
   const judgeList = (command: string, list: Reach) =>
-    sampleDefiniteConnections(list).flatMap(connection => {
-      const answer = explain(connection.request)
-      return answer ? [judge(command, connection, answer)] : []
-    })
+    sampleDefiniteConnections(list)
+      .flatMap(splitUnderIstio)
+      .flatMap(connection => {
+        const answer = explain(connection.request)
+        return answer ? [judge(command, connection, answer)] : []
+      })
   const whole = runSync(listConnections(snapshot, options))
   const workloads = whole.ends.filter(isNamedEnd).slice(0, WORKLOADS)
   return toComparison([
@@ -60,6 +62,16 @@ export function compareConnections({ snapshot, options }: OpenFolder): Compariso
       judgeList(`reach --workload ${workload}`, runSync(listConnections(snapshot, { ...options, workload }))),
     ),
   ])
+}
+
+/** Under Istio, a request without a protocol is about TCP, so each protocol is asked for by name. */
+function splitUnderIstio(connection: Connection): Connection[] {
+  const { request, verdict } = connection
+  if (!verdict.ingress.isRestrictedByMesh) return [connection]
+  return ['TCP', 'UDP', 'SCTP'].map(protocol => ({
+    request: `${request} ${protocol}`,
+    verdict: { ...verdict, ports: verdict.ports.filter(range => range.protocol === protocol) },
+  }))
 }
 
 /** The sample has as many different verdicts as possible. */

@@ -6,7 +6,6 @@ const CHART_FOLLOWS_REQUEST =
   'explain installs a chart in the namespace of the request, and the list assumes another one'
 const GAP_IN_OTHER_NAMESPACE = "only explain doubts an unread source outside of the subject's namespace"
 const FILES_IN_KUBE_SYSTEM = 'only explain doubts whether files without a namespace are in kube-system'
-const ONLY_TCP_UNDER_ISTIO = 'without a port, explain answers for TCP and says so, and the list also has UDP and SCTP'
 
 const KNOWN_DIFFERENCES = {
   permissions: {
@@ -36,8 +35,6 @@ const KNOWN_DIFFERENCES = {
     'check/expectations/overlay-defines-what-a-chart-selects': CHART_FOLLOWS_REQUEST,
     'explain/chart-releases/other-end-is-only-searched-where-mentioned': 'only explain leaves a chart unsearched',
     'explain/guessed-namespaces/n-moves-a-chart-with-a-namesake': CHART_FOLLOWS_REQUEST,
-    'explain/mesh-policies/sidecar-lists-its-namespace': ONLY_TCP_UNDER_ISTIO,
-    'reach/ports-that-bypass-the-sidecar': ONLY_TCP_UNDER_ISTIO,
   },
   diff: {
     'diff/explained-dangers/moved-alternative-manifest':
