@@ -71,7 +71,7 @@ const SCRIPT =
   /\.(?:sh|bash|zsh|fish|just|ps1|cmd|bat|mk)$|(?:^|[/\\])(?:Makefile|GNUmakefile|makefile|Tiltfile|[Jj]ustfile|\.envrc)$/
 
 const PROGRAM =
-  /\.(?:groovy|py|mjs|[Jj]enkinsfile)$|(?:^|[/\\])(?:\.?mise\.toml|deploy[\w-]*\.[jt]s)$|(?:^|[/\\])Jenkinsfile(?:[._-](?!.*\.(?:ya?ml|json|md)$)[^/\\]*)?$/
+  /\.(?:groovy|py|mjs|[Jj]enkins[Ff]ile)$|(?:^|[/\\])(?:\.?mise\.toml|deploy[\w-]*\.[jt]s)$|(?:^|[/\\])[Jj]enkins[Ff]ile(?:[._-](?!.*\.(?:ya?ml|json|md)$)[^/\\]*)?$/
 
 /** A program whose strings are searched for commands, such as a Jenkinsfile. Python keeps the packages of a virtual environment in site-packages. */
 export const isProgramFileName = (path: string): boolean => PROGRAM.test(path) && !/site-packages[/\\]/.test(path)
@@ -166,7 +166,7 @@ export const isInstallerFileName = (path: string): boolean =>
 
 /** The files of `isInstallerFileName`, and templates such as ".yaml.gotmpl", for an editor's search. */
 export const INSTALLER_FILES_GLOB =
-  '**/{*.sh,*.bash,*.zsh,*.fish,*.just,*.mjs,deploy*.js,deploy*.ts,mise.toml,.mise.toml,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,*.Jenkinsfile,*.jenkinsfile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars,*.tgz,*.tar.gz}'
+  '**/{*.sh,*.bash,*.zsh,*.fish,*.just,*.mjs,deploy*.js,deploy*.ts,mise.toml,.mise.toml,*.ps1,*.cmd,*.bat,*.mk,Makefile,GNUmakefile,makefile,Tiltfile,justfile,Justfile,.envrc,Jenkinsfile*,JenkinsFile*,jenkinsfile*,jenkinsFile*,*.Jenkinsfile,*.JenkinsFile,*.jenkinsfile,*.jenkinsFile,*.groovy,*.py,*.hcl,*.gotmpl,*.tftpl,*.tmpl,*.tf,*.tofu,*.tfvars,*.tgz,*.tar.gz}'
 
 /** The "scripts" of a package.json are shell commands. */
 const isPackageFile = (path: string): boolean => /(?:^|[/\\])package\.json$/.test(path)

@@ -120,7 +120,7 @@ function withUnknownOrder(call: HelmCall, text: string, { symbols }: Run): HelmC
 function describeInputs(pieces: readonly CodePiece[], text: string, { path }: ChartFile): string {
   const codes = pieces.map(({ code }) => code)
   const isFollowed =
-    /ya?ml$|Jenkinsfile|groovy$/.test(path) &&
+    /ya?ml$|Jenkinsfile|groovy$/i.test(path) &&
     codes.every(code => (code.match(/\$\{\w+\}|\ue000/g) ?? []).every(each => text.includes(each)))
   return isFollowed
     ? describeWithDefinitions(codes, text)
