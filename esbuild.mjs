@@ -74,9 +74,8 @@ const library = await build({
   mainFields: ['module', 'main'],
   external: ['node:*'],
   splitting: true,
-  // This keeps the package small. Names stay and lines are short, so that stack traces are readable.
-  minifySyntax: true,
-  minifyWhitespace: true,
+  minify: true,
+  // Node prints the whole line of an uncaught error.
   lineLimit: 160,
   // The package has no source maps, and its users' bundlers warn about a link to a missing one.
   sourcemap: 'external',
