@@ -216,7 +216,7 @@ const { imagemagick } = await findPrograms(['imagemagick'])
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-pictures-'))
 // The command line and the language server inherit it, so they share the downloads.
 process.env.WHICHRULE_CACHE = join(temporary, 'cache')
-const { address, stop } = await startVsCode({ version: '1.139', settings })
+const { address, stop } = await startVsCode({ version: '1.151', settings })
 try {
   for (const [name, picture] of Object.entries(PICTURES)) {
     if (selectedNames.length > 0 && !selectedNames.includes(name)) continue

@@ -11,13 +11,13 @@ export interface VsCodeVersion {
 /** The oldest VS Code that package.json supports (`engines.vscode`), and the newest that is available. */
 export const versions = {
   '1.103': { codeServer: '4.103.2', node: 22, ripgrep: false },
-  '1.139': { codeServer: '4.139.1', node: 24, ripgrep: true },
+  '1.151': { codeServer: '4.151.0', node: 24, ripgrep: true },
 } as const satisfies Record<string, VsCodeVersion>
 
 export type Version = keyof typeof versions
 
 export const oldestVersion: Version = '1.103'
-export const newestVersion: Version = '1.139'
+export const newestVersion: Version = '1.151'
 
 /** The versions of Node that are installed from npm. */
 export const nodes = { 22: '22.24.0', 24: '24.22.3' } as const
