@@ -9,7 +9,7 @@ import type { SourceFile } from './source-file.ts'
 /** $NAME, ${NAME:-default}, Make's $(NAME), and the output of a command. */
 const VARIABLE = /\$+(?:\w+|\{[^}]*\}+|\([^)]*\))/g
 
-const ASSIGNMENT = /(?:^|[;&|({])[ \t]*(?:(?:export|local|readonly) +)?(\w+) *([:?]?)= *([^;\n]*)/gm
+const ASSIGNMENT = /(?<![\w$.{-])(\w+) *([:?]?)= *(?=([^;\n]*))/g
 
 /** Maps each variable that has one plain value to it. Make's `?=` only gives a default. */
 const readConstants = memoizeByObject((script: SourceFile): Map<string, string> => {
@@ -26,24 +26,39 @@ const splitWords = (text: string): string[] => text.split(/[^a-zA-Z\d]+/).filter
 
 type ListScripts = () => readonly SourceFile[]
 
-/** Lists the words of a script, and of the lines of other scripts that name it. */
-function listWordsAround(script: SourceFile, listScripts: ListScripts): Set<string> {
+/** Lists the words that the variables and arguments of a script can get: in itself, in a file that it names, or from a caller. */
+function listWordsAround(script: SourceFile, listScripts: ListScripts): string[] {
   const name = fileNameOfPath(script.path)
-  const calls = listScripts()
-    .filter(caller => caller.text().includes(name))
-    .flatMap(caller => caller.text().split('\n'))
-    .filter(line => line.includes(name))
-  return new Set([script.text(), ...calls].map(withoutComments).flatMap(splitWords))
+  const named = listScripts().filter(({ path }) => script.text().includes(fileNameOfPath(path)))
+  const callers = listScripts().filter(caller => caller.text().includes(name))
+  const functions = Array.from(script.text().matchAll(FUNCTION), ([, keyword, plain]) => keyword ?? plain)
+  return [
+    ...[script, ...named].flatMap(listLines).flatMap(line => SETS_VARIABLE.exec(line)?.[1] ?? []),
+    ...listLines(script).filter(line => functions.includes(/[\w-]+/.exec(line)?.[0])),
+    ...callers.flatMap(listLines).filter(line => line.includes(name)),
+  ].flatMap(splitWords)
 }
 
-/**
- * A variable without a constant can be anything, which would match every name. So the script or one of its callers must have
- * the rest of the value, as a default, an argument or the item of a loop.
- */
+const listLines = (script: SourceFile): string[] => withoutComments(script.text()).split('\n')
+
+const FUNCTION = /\bfunction +([\w-]+)|^[ \t]*([\w-]+) *\(\)/gm
+
+/** An assignment, a default, a loop, or a variable of a pipeline. */
+const SETS_VARIABLE = /(?:(?<![\w.-])\w+ *[:?+]?=|\$\{\w+:?-|\bfor +\w+ +in |^\s*[A-Z_\d]+: )(.*)/
+
+/** Replaces each variable with its constant, or else with a placeholder. */
+export const expandConstants = (word: string, script: SourceFile): string =>
+  word.replace(VARIABLE, text => readConstants(script).get(text.replace(/[${}()]/g, '')) ?? PLACEHOLDER)
+
+/** A variable without a constant can be anything, which would match every name. So the scripts must have the rest of the value. */
 export function canExpandTo(word: string, value: string, script: SourceFile, listScripts: ListScripts): boolean {
-  const pattern = word.replace(VARIABLE, text => readConstants(script).get(text.replace(/[${}()]/g, '')) ?? PLACEHOLDER)
+  const pattern = expandConstants(word, script)
   if (!pattern.includes(PLACEHOLDER)) return pattern === value
   if (!canBecomeText(pattern, value)) return false
-  const known = listWordsAround(script, listScripts).union(new Set(splitWords(pattern)))
+  const known = new Set([
+    ...splitWords(pattern),
+    ...splitWords(word.replace(/\$[{(]?\w+/g, ' ')),
+    ...listWordsAround(script, listScripts),
+  ])
   return splitWords(value).every(part => known.has(part))
 }

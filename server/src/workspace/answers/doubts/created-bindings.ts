@@ -5,12 +5,15 @@ import { isAdminRequest } from '../../../api/admin-request.ts'
 import { mapTask, type Task } from '../../../base/task.ts'
 import { type Gap, IN_ALL_NAMESPACES } from '../../../cluster/gap.ts'
 import { ANY_NAMESPACE } from '../../../request/model/normalize.ts'
+import { canBecomeText } from '../../../yaml/placeholder.ts'
 import { listScriptsAround } from '../../files/named-by-script.ts'
-import { canExpandTo } from '../../files/script-variables.ts'
+import { isInsideFolder } from '../../files/paths.ts'
+import { canExpandTo, expandConstants } from '../../files/script-variables.ts'
 import { fileOfText } from '../../files/source-file.ts'
 import { createCluster } from '../../snapshot/cluster.ts'
 import type { Snapshot } from '../../snapshot/snapshot.ts'
 import { readObjectName } from '../../targets/resource.ts'
+import type { Target } from '../../targets/target.ts'
 import { isFinalValue, type QueryContext, type SnapshotQuery } from '../context.ts'
 import { type Condition, isDefinite, type Row } from '../rows.ts'
 import { createRemedy } from '../scenarios/trials.ts'
@@ -32,6 +35,7 @@ export function* findCreatedBindings<T>(context: QueryContext<T>, row: Row<T>): 
     .filter(command => CREATES_BINDING.test(command.text) && isInReach(command, query))
     .filter(command => subjects.length === 0 || subjects.some(subject => binds(command, subject, snapshot)))
   const gaps = yield* mapTask(commands, function* (command) {
+    if (yield* isForOtherOverlay(command, row, snapshot)) return []
     return (yield* mayRoleAllow(command, context, row)) ? [toBindingGap(command)] : []
   })
   return describeUnreadSources([], gaps.flat(), [], snapshot).map(condition => ({
@@ -49,16 +53,27 @@ function isInReach<T>({ text, namespace }: KubectlCommand, query: SnapshotQuery<
   return Boolean(request.namespace) && [undefined, request.namespace].includes(namespace)
 }
 
+/** Whether the script is in the folder of an overlay that has the same base as the row, and is not in it. */
+function* isForOtherOverlay<T>({ file }: KubectlCommand, { cluster }: Row<T>, snapshot: Snapshot): Task<boolean> {
+  const hasScript = ({ path }: Target) => isInsideFolder(file.path, path)
+  if (cluster.targets.some(hasScript)) return false
+  const sharesFile = ({ files }: Target) => cluster.targets.some(member => !files.isDisjointFrom(member.files))
+  const { built } = yield* snapshot.targets()
+  return built.some(
+    target => target.source === 'kustomization' && target.path !== '' && hasScript(target) && sharesFile(target),
+  )
+}
+
 const listOptions = ({ text }: KubectlCommand, name: string): string[] =>
   Array.from(text.replace(/["']/g, '').matchAll(/--(\w+)[ =]+((?:\$\([^)]*\)|[^\s;|&)])+)/g), ([, key, value = '']) =>
     key === name ? value : [],
   ).flat()
 
-/** The namespace of an account is often passed from outside, so any variable can stand for it. */
+/** The namespace of an account is often passed from outside, so any variable without a constant can stand for it. */
 function binds(command: KubectlCommand, { type, namespace = '', name = '' }: Participant, snapshot: Snapshot): boolean {
   const canBe = (word: string, value: string) =>
     canExpandTo(word, value, command.file, () => snapshot.memo(listScriptsAround))
-  const canBeNamespace = (word: string) => word.includes('$') || word === namespace
+  const canBeNamespace = (word: string) => canBecomeText(expandConstants(word, command.file), namespace)
   const canBeAccount = (word: string) => {
     const [, place, account] = /^((?:\$\{[^}]*\}|[^:])*):(.+)/.exec(word) ?? []
     return place === undefined || account === undefined
@@ -99,7 +114,7 @@ function createBindingForAll(role: string) {
     kind: 'ClusterRoleBinding',
     metadata: { name: 'created by kubectl' },
     roleRef: { apiGroup, kind: 'ClusterRole', name: role },
-    subjects: [{ apiGroup, kind: 'Group', name: 'system:authenticated' }],
+    subjects: ['system:authenticated', 'system:unauthenticated'].map(name => ({ apiGroup, kind: 'Group', name })),
   }
   return fileOfText({ uri: 'binding.json', text: JSON.stringify(binding) }).objects()
 }

@@ -1,10 +1,10 @@
 /** Finds the kubectl commands in scripts that can change a row. They are searched as text, and never evaluated. */
 
-import { folderOfPath, isScriptFileName, toTypedPath } from '../../../base/file-names.ts'
+import { folderOfPath, isScriptFileName, isYamlFileName, toTypedPath } from '../../../base/file-names.ts'
 import { completedTask, type Task } from '../../../base/task.ts'
 import { CREATES_CLUSTER } from '../../../installers/commands/yaml-code.ts'
 import { dependsOnTargetNamespace } from '../../../objects/applied-to.ts'
-import { nameInWorkTree } from '../../files/named-by-script.ts'
+import { isScript, nameInWorkTree } from '../../files/named-by-script.ts'
 import { isInsideFolder, resolvePath } from '../../files/paths.ts'
 import { APPLY, listKubectlCommands, namesPath } from '../../files/script-commands.ts'
 import type { SourceFile } from '../../files/source-file.ts'
@@ -22,17 +22,21 @@ export interface KubectlCommand {
   namespace: string | undefined
 }
 
+const hasShellCode = (file: SourceFile): boolean =>
+  isScriptFileName(toTypedPath(file)) || (isYamlFileName(file.path) && isScript(file))
+
 /** A script that creates its cluster is a test. */
 export const listDeployingCommands = ({ files, settings }: Snapshot): KubectlCommand[] =>
   [...files.values()]
-    .filter(file => isScriptFileName(toTypedPath(file)) && !isSamplePath(file.path, settings))
-    .filter(file => listKubectlCommands(file).length > 0 && !CREATES_CLUSTER.test(file.text()))
+    .filter(file => hasShellCode(file) && listKubectlCommands(file).length > 0)
+    .filter(file => !isSamplePath(file.path, settings) && !CREATES_CLUSTER.test(file.text()))
     .flatMap(file =>
-      listKubectlCommands(file).map(({ start, text }) => {
-        const namespace = /\s(?:-n|--namespace)[ =]+["']?([a-z\d-]+)["']?(?!\S)/.exec(text)?.[1]
-        return { file, start, text, namespace }
-      }),
+      listKubectlCommands(file).flatMap(({ start, text: line }) =>
+        line.split(/&&|\|\||;/).map(text => ({ file, start, text, namespace: NAMESPACE.exec(text)?.[1] })),
+      ),
     )
+
+const NAMESPACE = /\s(?:-n|--namespace)[ =]+["']?([a-z\d-]+)["']?(?!\S)/
 
 /** A script that has such a path next to it means that one. */
 function appliesFile({ file, text }: KubectlCommand, path: string, snapshot: Snapshot): boolean {
