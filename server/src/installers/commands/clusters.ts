@@ -12,6 +12,8 @@ const isWithin = (inner: Scope['guards'], outer: Scope['guards']): boolean =>
 /** A test of an argument, a variable or an input, unlike one for whether the cluster already exists. */
 const DEPENDS_ON_CALLER = /<(?:[${]|inputs\.)/
 
+const TEST_CONTEXT = /^(?:kind|k3d|minikube)(?:-|$)/
+
 export function noteTestCluster(isCreated: boolean, run: Run, { guards }: Scope): void {
   run.createsCluster ||= isCreated
   run.testClusterUses.push(guards.filter(({ fork }) => DEPENDS_ON_CALLER.test(fork.key)))
@@ -24,7 +26,7 @@ export function noteCluster(program: string, words: readonly string[], run: Run,
   // The tools of clouds also switch the context.
   if (name === '-' || words.some(word => /^(?:update-kubeconfig|get-credentials)$/.test(word))) run.context = undefined
   const creates = createsCluster(program, words)
-  if (creates || /^(?:kind|k3d|minikube)(?:-|$)/.test(name ?? program)) noteTestCluster(creates, run, scope)
+  if (creates || TEST_CONTEXT.test(name ?? program)) noteTestCluster(creates, run, scope)
 }
 
 /** The context and the kubeconfig of a helm command without flags for them. */
@@ -59,14 +61,20 @@ export function assignContexts({ calls, symbols }: Run): void {
   }
 }
 
+const namesOtherContext = ({ words }: HelmCall, symbols: Symbols): boolean =>
+  parseArguments(words, symbols).flags.some(
+    ({ name, value = '' }) => name === 'kube-context' && isKnown(value) && !TEST_CONTEXT.test(value),
+  )
+
 /** A script that only creates a cluster if its caller asks for one also installs its releases in others. */
-export function isOnlyForTestCluster({ calls, testClusterUses }: Run): boolean {
+export function isOnlyForTestCluster({ calls, symbols, testClusterUses }: Run): boolean {
   // Both branches can create one, each with its own tool.
   const hasAlternative = ({ fork, arm }: Scope['guards'][number]) =>
     testClusterUses.flat().some(guard => guard.fork.key === fork.key && guard.arm !== arm)
   const uses = testClusterUses.map(guards => guards.filter(guard => !hasAlternative(guard)))
   // A command in another branch of the same choice is usually a further subcommand for that cluster, such as "restart".
-  const isInChoice = (call: HelmCall, { fork }: Scope['guards'][number]) =>
-    fork.isExpected || call.guards.some(guard => guard.fork.key === fork.key)
+  const isInChoice = (call: HelmCall, { fork, arm }: Scope['guards'][number]) =>
+    fork.isExpected ||
+    call.guards.some(guard => guard.fork.key === fork.key && (guard.arm === arm || !namesOtherContext(call, symbols)))
   return calls.every(call => uses.some(guards => guards.every(guard => isInChoice(call, guard))))
 }
