@@ -42,6 +42,7 @@ interface KeyedLine extends EditedLine {
 const FITS = {
   path: ({ keys, text }: KeyedLine, key: string) => keys.includes(`.${key}.`) || hasWord(text, key),
   word: ({ text }: KeyedLine, key: string) => hasWord(text, key.replace(/.*\./, '')),
+  variable: ({ text }: KeyedLine, name: string) => hasWord(text, name),
   none: () => true,
 }
 
@@ -51,6 +52,8 @@ const SEARCH_ORDER = [
   ['hinted', 'path'],
   ['hinted', 'word'],
   ['further', 'path'],
+  ['hinted', 'variable'],
+  ['further', 'variable'],
   ['hinted', 'none'],
   ['further', 'word'],
   ['further', 'none'],
@@ -68,13 +71,24 @@ export function findChangedLine(search: LineSearch, snapshots: Versions<Snapshot
       .sort((a, b) => hasKind(b) - hasKind(a))
       .map((path): LineHint => ({ path })),
   )
+  const variables = once(() => listVariablesOfKey(search, snapshots.after))
   for (const [files, fit] of SEARCH_ORDER.filter(([, fit]) => key || fit === 'none'))
     for (const hint of files === 'hinted' ? hints : further()) {
-      const lines = linesOf(hint.path).filter(line => FITS[fit](line, key ?? ''))
+      const lines = linesOf(hint.path).filter(line =>
+        (fit === 'variable' ? variables() : [key ?? '']).some(name => FITS[fit](line, name)),
+      )
       const line = chooseLine(lines, hint, search.isRemoval === true)
       if (line) return toChangedLine({ path: hint.path, ...positionOf(line) }, snapshots)
     }
   return hints[0] && toChangedLine(hints[0], snapshots)
+}
+
+/** Lists the variables in the key's value, as in `create: ${RBAC}`. Their definition may be the line that has changed. */
+function listVariablesOfKey({ hints, key = '' }: LineSearch, snapshot: Snapshot): string[] {
+  return hints
+    .flatMap(({ path }) => splitLines(snapshot.project().fileAt(path)?.text() ?? ''))
+    .filter(line => hasWord(line, key.replace(/.*\./, '')))
+    .flatMap(line => line.match(/(?<=\$\{)\w+/g) ?? [])
 }
 
 const positionOf = ({ isRemoved, before, after }: EditedLine) =>

@@ -63,7 +63,7 @@ function listOverrides(
   folders: readonly string[],
   surroundings: Surroundings,
 ): SourceFile[] {
-  const namesFolder = ({ text }: SourceFile) => folders.some(folder => text().includes(fileNameOfPath(folder)))
+  const namesFolder = ({ text }: SourceFile) => isNamedAfterOne(text().replace(/[^\w.-]+/g, '/'), folders)
   const builders = listBuilders(
     installers.map(({ path }) => path),
     surroundings,
