@@ -347,7 +347,10 @@ function createBuiltObjectFinder(snapshot: Snapshot) {
     // A HelmRelease or Application in a plain file can render objects too.
     const applicationObjects =
       findApplicationObjects(plainTarget).length > 0 ? builtBy(plainTarget).filter(({ object }) => object.rendered) : []
-    return [...writtenObjects, ...applicationObjects, ...chartObjects]
+    // A values file with a word such as "serviceAccount" is also among the plain files.
+    const mayBeValues = writtenObjects.every(({ object }) => object.kind === undefined)
+    const installedObjects = mayBeValues ? overlays.flatMap(builtBy).filter(({ object }) => object.rendered) : []
+    return [...writtenObjects, ...applicationObjects, ...installedObjects, ...chartObjects]
   }
 }
 

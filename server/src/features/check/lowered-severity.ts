@@ -44,8 +44,10 @@ export function findLoweredSeverity(
 function isLoneDump(uri: string, snapshot: Snapshot): boolean {
   const objects = snapshot.files.get(uri)?.objects() ?? []
   const only = objects.length === 1 ? objects[0] : undefined
-  const isPlain = snapshot.project().isPlain(resolvePath(uri))
-  return isPlain && only !== undefined && !canDifferFromText(only) && !only.apiVersion && !only.kind
+  const path = resolvePath(uri)
+  if (!only || canDifferFromText(only) || only.apiVersion || only.kind || !snapshot.project().isPlain(path))
+    return false
+  return !runSync(snapshot.targets()).built.some(({ plan, files }) => plan && files.has(path))
 }
 
 const listTestDataFiles = (snapshot: Snapshot): ReadonlySet<string> =>
