@@ -91,7 +91,7 @@ const mayAllowPod = ({ indexed, rules }: PolicyResult): boolean =>
     .filter(({ isReached }) => isReached)
     .some(result =>
       actionOfRule(result.rule) === 'Deny'
-        ? indexed.api === 'cilium' && result.matches !== false
+        ? indexed.api === 'cilium' && result.matches !== false && result.peers.length > 0
         : mayOnlyMatchPod(result),
     )
 
