@@ -60,6 +60,7 @@ function findItemConversion(collections: HclList, unknowns: HclList): Conversion
   const tables = collections.map(collection => new Map(listHclEntries(collection)))
   const keys = [...(tables[0]?.keys() ?? [])]
   const hasSet = collections.some(isHclSet)
+  const hasList = collections.some(collection => !isHclSet(collection) && sampleOfItems(collection) !== undefined)
   const hasSameKeys =
     !hasSet &&
     collections.every(collection => sampleOfItems(collection) === undefined) &&
@@ -76,7 +77,7 @@ function findItemConversion(collections: HclList, unknowns: HclList): Conversion
     if (!isCollectionValue(value)) return value
     const entries = listHclEntries(value)
     const converted = entries.map(([key, item]) => (common ?? byKey.get(key))?.(item) ?? null)
-    if (hasSet) return toSetOfSameOrder(value, converted)
+    if (hasSet) return hasList ? withItemType(converted, sample) : toSetOfSameOrder(value, converted)
     // The place of a map in its file is recorded for the object itself, so it is only copied if that matters.
     if (typeof sample === 'object' && entries.every(([, item], i) => item === converted[i])) return value
     const copy = isHclMap(value) ? new Map(entries.map(([key], i) => [toText(key), converted[i] ?? null])) : converted
@@ -84,7 +85,7 @@ function findItemConversion(collections: HclList, unknowns: HclList): Conversion
   }
 }
 
-/** Next to a set, a tuple becomes a set, but a list stays as it is. */
+/** Next to a set, a tuple becomes a set. But this value can also be a list whose type is not tracked, and that stays one. */
 function toSetOfSameOrder(original: HclValue, items: HclList): HclValue {
   const set = toUnifiedSet(items)
   const isSame = isHclSet(original) || (isHclSet(set) && fingerprintOf(toHclList(set)) === fingerprintOf(items))
