@@ -579,12 +579,12 @@ test.runIf(isThorough)('Huge fan-out ends in a gap', () => {
     'level2/a.yaml': many(2),
     'level3/a.yaml': binding(),
   }
-  assert.match(describe(levels).join(), /too large: more than 50 levels of applications/)
+  assert.match(describe(levels).join(), /too large: more than 10,000 applications/)
   const list = `{list: {elements: [${'{a: b},'.repeat(1000)}]}}`
   const matrix = `{matrix: {generators: [${list}, ${list}]}}`
   assert.match(
     describe(set(`${FOLDERS}, ${matrix}`, '{{path.basename}}', '{{path}}')).join(),
-    /too large: more than 50 levels of applications/,
+    /too many to follow: more than 5,000,000 steps/,
   )
 })
 
