@@ -80,8 +80,7 @@ function assertFollows(texts: SourceText[]): void {
   const explain = openWorkspace(texts).explain
   const outcomeOf = (asked: Connection) => {
     const [answer] = explain(asked)
-    assert(answer?.kind === 'network-policy')
-    return { ...answer.outcome, forHost: readVerdictForHost(answer.verdict) }
+    return answer?.kind === 'network-policy' ? answer.outcome : assert.fail()
   }
   // A policy for a service account only may apply to pods that no file shows.
   const selectsAccount = texts.some(({ text }) => text.includes('io.cilium.k8s.policy.serviceaccount'))
@@ -115,10 +114,10 @@ function assertFollows(texts: SourceText[]): void {
     const mayBeNamed = ends.to.type === 'address' && withNames.includes(JSON.stringify(ends.from))
     const results = OTHER_PORTS.map(({ protocol, port }) => {
       const asked = { ...ends, protocol, port }
-      const { allowed, byPolicies, forHost } = outcomeOf(asked)
+      const { allowed, byPolicies } = outcomeOf(asked)
       const about = JSON.stringify(asked)
       if (verdict.allowed === 'depends' || (allowed === 'depends' && mayBeNamed)) return allowed
-      assert.equal(allows(verdict, asked), forHost ?? allowed, about)
+      assert.equal(allows(verdict, asked), allowed, about)
       const withEffect = (wanted: string) =>
         byPolicies.filter(({ effect, policy }) => effect === wanted && /^C\w+Policy /.test(policy))
       const [rules, told] = [rulesOn(found, verdict, asked), policiesOn(found, verdict)]
