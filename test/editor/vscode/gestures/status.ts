@@ -19,7 +19,9 @@ export const languageStatus = (page: Page) => {
   /** Rests the pointer on the braces; a line for each status: text and detail. */
   const read = async (): Promise<string[]> => {
     await openStatus()
-    return (await shown.locator('.left').allInnerTexts()).map(text => text.replace(/\s+/g, ' ').trim())
+    const lines = await shown.locator('.left').all()
+    // The detail has no element of its own in every version, and only some print a dash before it.
+    return await Promise.all(lines.map(async line => (await line.innerText()).replace(/[\s–]+/g, ' ').trim()))
   }
 
   /** Clicks the link of this name there. */
