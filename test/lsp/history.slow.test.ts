@@ -100,6 +100,16 @@ const FOUND: RandomStep[][] = [
     { action: 'open a file', watcher: 'complete', seed: 595208727 },
     { action: 'delete a folder', watcher: 'only the top folder', seed: 1570417195 },
   ],
+  // The first check gets its settings before the configuration is listed, and runs after all files were read.
+  [
+    { action: 'write a configuration', watcher: 'twice', seed: 302572125 },
+    { action: 'write a binding', watcher: 'complete', seed: 2027451586 },
+    { action: 'write a binding', watcher: 'twice', seed: 1781708708 },
+    { action: 'write a binding', watcher: 'complete', seed: 2006251255 },
+    { action: 'delete a file', watcher: 'complete', seed: 372591664 },
+    { action: 'write a binding', watcher: 'complete', seed: 200573550 },
+    { action: 'write a binding', watcher: 'complete', seed: 2101170889 },
+  ],
 ]
 
 test.each(['node', 'browser'] as const)('a random history ends like a fresh start: %s', async platform => {
