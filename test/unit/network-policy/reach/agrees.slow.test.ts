@@ -80,7 +80,8 @@ function assertFollows(texts: SourceText[]): void {
   const explain = openWorkspace(texts).explain
   const outcomeOf = (asked: Connection) => {
     const [answer] = explain(asked)
-    return answer?.kind === 'network-policy' ? answer.outcome : assert.fail()
+    assert(answer?.kind === 'network-policy')
+    return { ...answer.outcome, allowed: readVerdictForHost(answer.verdict) ?? answer.outcome.allowed }
   }
   // A policy for a service account only may apply to pods that no file shows.
   const selectsAccount = texts.some(({ text }) => text.includes('io.cilium.k8s.policy.serviceaccount'))

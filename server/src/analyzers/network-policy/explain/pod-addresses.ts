@@ -92,13 +92,14 @@ const mayAllowPod = ({ indexed, rules }: PolicyResult): boolean =>
     .some(result =>
       actionOfRule(result.rule) === 'Deny'
         ? indexed.api === 'cilium' && result.matches !== false && result.peers.length > 0
-        : mayOnlyMatchPod(result),
+        : mayMatchPod(result, indexed.api === 'cilium'),
     )
 
-function mayOnlyMatchPod({ peers, ports, peerMatches, portMatches }: NetworkPolicyRuleResult): boolean {
-  const mayMatchPeer = peerMatches !== false || peers.some(isForPods)
+/** Cilium compares ranges and names only with addresses outside of the cluster. */
+function mayMatchPod({ peers, ports, peerMatches, portMatches }: NetworkPolicyRuleResult, isCilium: boolean): boolean {
+  const mayMatchPeer = (peerMatches !== false && (!isCilium || peers.length === 0)) || peers.some(isForPods)
   return mayMatchPeer && (portMatches !== false || ports.some(({ cause }) => cause.type === 'name-of-address'))
 }
 
 const isForPods = ({ cause, peer: { target } }: PeerResult): boolean =>
-  cause.type === 'not-a-pod' || (target?.type === 'entity' && target.name === 'cluster')
+  cause.type === 'not-a-pod' || (target?.type === 'entity' && ['cluster', 'all'].includes(target.name))
