@@ -219,13 +219,14 @@ export function* findDenyingInstallations(
     }
     return []
   }
-  const [first] = selection.likeliest as [JoinedTargets]
-  // A row that only lacks a target of the first one would get a second rule for what that target allows.
-  const isPartOfFirst = (cluster: JoinedTargets) =>
-    cluster !== first &&
+  // A row that only lacks a target of an earlier one would get a second rule for what that target allows.
+  const isPartOfEarlier = (cluster: JoinedTargets) =>
     !context.scenarios.get(cluster)?.isAdded &&
-    cluster.targets.every(target => first.targets.includes(target) && !isEntryPoint(target))
-  const denying = yield* flatMapTask(selection.likeliest, cluster => (isPartOfFirst(cluster) ? [] : describe(cluster)))
+    !cluster.targets.some(isEntryPoint) &&
+    selection.likeliest
+      .slice(0, selection.likeliest.indexOf(cluster))
+      .some(earlier => cluster.targets.every(target => earlier.targets.includes(target)))
+  const denying = yield* flatMapTask(selection.likeliest, row => (isPartOfEarlier(row) ? [] : describe(row)))
   const triesToggles = denying.length === 0 && findQuestionAnalyzer(question).id === 'network-policy'
   const copies = triesToggles ? yield* concatTask(selection.likeliest, describeWithToggle) : denying
   // Rows that share the target at fault need only one edit.
