@@ -174,15 +174,21 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
   return serviceDestinations.length > 0 ? serviceDestinations : undefined
 }
 
-/** A chart with a default deny may cut off every pod, and would hide a likelier source. So it is only tried if there is none. */
+/** A whole answer for each pod takes long in a large repository. */
+const MOST_PODS_TO_ASK = 10
+
+/**
+ * Screening leaves out further scenarios. A chart with a default deny may cut off every pod, and would hide a likelier source.
+ * So whole answers are only computed if there is none.
+ */
 function* findLikeliestSuspects(
   destinations: readonly Destination[],
   { pods, screen, hasPolicyCharts, isAllowed }: FileNetwork,
 ): Task<Suspects[]> {
   const suspects = yield* mapTask(destinations, destination => findSuspects(destination, pods, screen))
   const hasSuspect = suspects.some(({ cutOff, mayBeCutOff }) => cutOff.length > 0 || mayBeCutOff.length > 0)
-  if (hasSuspect || !(yield* hasPolicyCharts())) return suspects
-  // No file says where such a chart is installed, so its denial is never certain.
+  if (hasSuspect || (pods.length > MOST_PODS_TO_ASK && !(yield* hasPolicyCharts()))) return suspects
+  // No file says that such a scenario is installed, so its denial is never certain.
   function* ask(connection: Connection): Task<true | 'depends'> {
     return (yield* isAllowed(connection)) || 'depends'
   }
