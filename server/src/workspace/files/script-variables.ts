@@ -11,9 +11,15 @@ const VARIABLE = /\$+(?:\w+|\{[^}]*\}+|\([^)]*\))/g
 
 const ASSIGNMENT = /(?<![\w$.{-])(\w+) *([:?]?)= *(?=([^;\n]*))/g
 
+/** A loop, or the variables that `read` fills. */
+const OTHER_SETTER = /\b(?:for|select) +(\w+)|\bread +([^;|&<\n]*)/g
+
 /** Maps each variable that has one plain value to it. Make's `?=` only gives a default. */
 const readConstants = memoizeByObject((script: SourceFile): Map<string, string> => {
-  const assignments = Map.groupBy(withoutComments(script.text()).matchAll(ASSIGNMENT), ([, name = '']) => name)
+  const text = withoutComments(script.text())
+  const assignments = Map.groupBy(text.matchAll(ASSIGNMENT), ([, name = '']) => name)
+  for (const [, looped, read] of text.matchAll(OTHER_SETTER))
+    for (const name of (looped ?? read ?? '').split(/\s+/)) assignments.delete(name)
   return new Map(
     assignments.entries().flatMap(([name, [[, , operator, written = ''], ...others]]) => {
       const value = /^["']?([\w:.@-]+)["']?\s*$/.exec(written)?.[1]
