@@ -132,7 +132,7 @@ const listOwnAccounts = (target: Target): Participant[] =>
     .map(({ type, name, namespace }) => ({ type, name, namespace }))
     .filter(isOwnAccount)
 
-const isListOfHolders = ({ analyzer, request, participants }: Query): boolean =>
+export const isListOfHolders = ({ analyzer, request, participants }: Query): boolean =>
   analyzer === 'rbac' && !request && participants.length > 0 && participants.every(({ type }) => type === 'namespace')
 
 /** A request for an account enables the disabled application that has it. So a list of holders must have that account too. */
