@@ -5,7 +5,7 @@
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { moveToFront } from '../../../base/move-to-front.ts'
-import type { Task } from '../../../base/task.ts'
+import { concatTask, type Task } from '../../../base/task.ts'
 import type { JoinedTargets } from '../../target-selection/joined-targets.ts'
 import { isAboutConnections, isAccessQuery, isFinalValue, type QueryContext, type ScenarioRow } from '../context.ts'
 import { chooseShownRow, evaluateRows } from '../evaluate-rows.ts'
@@ -24,6 +24,8 @@ import { guessValuesSets } from './values-sets.ts'
 
 type ListTrials = <T>(context: QueryContext<T>, rows: readonly Row<T>[]) => Task<Trial[]>
 
+const OF_VALUES: readonly ListTrials[] = [guessValuesFiles, guessValuesSets, guessNamedToggles, guessAddOnApis]
+
 /** Lists what else the files may install. What the user has selected or observed is not varied. */
 function listScenarios<T>({ snapshot, query, options }: QueryContext<T>): readonly ListTrials[] {
   if (query.type === 'mount' || query.isInstallationKnown) return []
@@ -32,17 +34,7 @@ function listScenarios<T>({ snapshot, query, options }: QueryContext<T>): readon
   // To pick a target says nothing about the APIs of its cluster, or the branches that its script takes.
   if (options.target !== undefined || snapshot.settings.input === 'options')
     return [guessOmittedTargets, guessAddOnApis, guessSkippedReleases]
-  return [
-    guessOmittedTargets,
-    guessValuesFiles,
-    guessValuesSets,
-    guessNamedToggles,
-    guessAddOnApis,
-    guessSkippedReleases,
-    guessPlacements,
-    guessNeighbors,
-    guessLoneTargets,
-  ]
+  return [guessOmittedTargets, ...OF_VALUES, guessSkippedReleases, guessPlacements, guessNeighbors, guessLoneTargets]
 }
 
 /** Returns the context with a cluster for each scenario that changes the result. */
@@ -61,7 +53,8 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   let isComplete = selection.isComplete
   for (const listTrials of lists) {
     const { tried, untried } = yield* runTrials(context, known, yield* listTrials(context, rows))
-    const forRows = tried.filter(({ effect }) => effect !== 'note')
+    const varied = yield* varyLoneTargets(context, tried, [...known, ...differing])
+    const forRows = [...tried, ...varied].filter(({ effect }) => effect !== 'note')
     if (forRows.some(({ effect }) => effect)) differing.push(...forRows)
     // The answer to a request is now a table, and a longer one would not help. A list needs the entries of all scenarios.
     if (differing.length > 0 && isAccessQuery(query)) return addRows(context, differing, value)
@@ -69,6 +62,25 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   }
   const searched = { ...context, selection: { ...selection, isComplete } }
   return differing.length > 0 ? addRows(searched, differing, value) : searched
+}
+
+/**
+ * A request also varies the values of a target alone. So a list of connections does too, because another target can deny what these
+ * values open. In RBAC, no target can.
+ */
+function varyLoneTargets<T>(
+  context: QueryContext<T>,
+  scenarios: readonly TriedScenario<T>[],
+  known: readonly Pick<Row<T>, 'cluster' | 'value'>[],
+): Task<TriedScenario<T>[]> {
+  const lone = scenarios.filter(({ type }) => type === 'lone target' && isAboutConnections(context.query))
+  return concatTask(lone, function* (alone) {
+    const rows = [{ ...alone, name: alone.title ?? '' }]
+    const trials = yield* concatTask(OF_VALUES, listTrials => listTrials(context, rows))
+    const { tried } = yield* runTrials(context, [alone, ...known], trials)
+    // The target alone keeps its name, and is only a row if it differs itself.
+    return tried.flatMap(({ original, ...each }) => (each.effect ? each : []))
+  })
 }
 
 function hasOneVerdict<T>({ query }: QueryContext<T>, rows: readonly Row<T>[]): boolean {
@@ -93,8 +105,14 @@ function* guessPlacements<T>(context: QueryContext<T>, rows: readonly Row<T>[]):
 
 function* guessNeighbors<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   if (!restsOnPlacement(context, rows)) return []
-  const first = context.query.type === 'list' ? chooseShownRow(rows, context) : (rows[0] as Row<T>)
-  return [...(yield* guessOtherCharts(context, first)), ...guessAbsentTargets(context, first)]
+  const first = rows[0] as Row<T>
+  const shown = context.query.type === 'list' ? chooseShownRow(rows, context) : first
+  return [
+    ...(yield* guessOtherCharts(context, shown)),
+    ...guessAbsentTargets(context, shown),
+    // A list can show a larger row than the one that a request varies.
+    ...(shown === first ? [] : yield* guessOtherCharts(context, first, { namesRow: true })),
+  ]
 }
 
 function addRows<T>(context: QueryContext<T>, tried: readonly TriedScenario<T>[], known: T): QueryContext<T> {

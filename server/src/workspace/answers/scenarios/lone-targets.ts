@@ -34,7 +34,7 @@ export function guessLoneTargets<T>(context: QueryContext<T>, rows: readonly Row
   return completedTask(
     Array.from(new Set(lone), target =>
       toTrial({
-        type: 'absent target',
+        type: 'lone target',
         title: `${titleOfTarget(snapshot.nameOf(target.path))} alone`,
         scenario: {
           targets: [...new Set([target, ...ofCloud])].map(identifyTarget),

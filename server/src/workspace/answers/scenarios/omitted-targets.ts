@@ -10,24 +10,29 @@ import { isOperatorBundle } from '../../target-selection/contents.ts'
 import { listPods, selectsPodsOf } from '../../target-selection/policies.ts'
 import { mayHaveParticipant } from '../../target-selection/query.ts'
 import { without } from '../../targets/group.ts'
-import type { Target } from '../../targets/target.ts'
-import { isForOtherCluster } from '../../targets/target.ts'
+import type { Guess } from '../../targets/scenario.ts'
+import { isForOtherCluster, type Target } from '../../targets/target.ts'
 import { isAboutConnections, isAccessQuery, type QueryContext } from '../context.ts'
 import { chooseShownRow } from '../evaluate-rows.ts'
 import { isDefinite, nameTargetAmong, type Row } from '../rows.ts'
 import { identifyTarget, varyRow } from './build.ts'
 import { runTrials, type Trial, toTrial } from './trials.ts'
 
+const toAddition = (target: Target): Guess => ({ type: 'add', added: identifyTarget(target) })
+
 export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   const { selection, query, admittedIn } = context
-  const add = (row: Row<T>, target: Target) => varyRow(context, row, { type: 'add', added: identifyTarget(target) })
   if (!isAccessQuery(query)) {
     const shown = chooseShownRow(rows, context)
     const targets = [
       ...selection.addable,
       ...(isAboutConnections(query) ? listPolicyTargetsBeside(shown, selection) : []),
     ]
-    return targets.map(target => toTrial({ type: 'omitted target', scenario: add(shown, target) }))
+    const guesses = [
+      ...targets.map((target): Guess[] => [toAddition(target)]),
+      ...(isAboutConnections(query) ? listReplacements(shown, selection) : []),
+    ]
+    return guesses.map(each => toTrial({ type: 'omitted target', scenario: varyRow(context, shown, ...each) }))
   }
   if (rows.some(({ value }) => query.isFinal(value))) return []
   const isAllowed = rows.every(({ value }) => query.isAllowed(value))
@@ -43,7 +48,7 @@ export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly
     toTrial(
       ...extended.map(row => ({
         type: isAllowed ? ('omitted target' as const) : ('allowing target' as const),
-        scenario: add(row, target),
+        scenario: varyRow(context, row, toAddition(target)),
       })),
     ),
   )
@@ -52,14 +57,37 @@ export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly
 /** Lists the targets of a list's other rows that a request would join to this one: they have policies for its pods, and none of these pods. */
 function listPolicyTargetsBeside({ cluster }: Row<unknown>, { clusters, selected }: TargetSelection): Target[] {
   const { targets } = cluster
-  const names = new Set(listPods(targets).map(({ namespace, name }) => `${namespace}/${name}`))
+  const names = namePods(targets)
   const others = selected.length > 0 ? [] : without([...new Set(clusters.flatMap(row => row.targets))], targets)
   return others.filter(
     target =>
       !targets.some(member => isForOtherCluster(member, target)) &&
-      !listPods([target]).some(({ namespace, name }) => names.has(`${namespace}/${name}`)) &&
+      names.isDisjointFrom(namePods([target])) &&
       selectsPodsOf(target, targets),
   )
+}
+
+const namePods = (targets: readonly Target[]): Set<string> =>
+  new Set(listPods(targets).map(({ namespace, name }) => `${namespace}/${name}`))
+
+/**
+ * Another row of a list, or a target in no row, can have its own copy of one end of a connection, and lack the other end. A request
+ * then joins that copy to this row, so each gives a scenario with its copies.
+ */
+function listReplacements({ cluster: { targets } }: Row<unknown>, selection: TargetSelection): Guess[][] {
+  if (selection.selected.length > 0 || targets.length < 2) return []
+  const names = namePods(targets)
+  const hasPodOf = (pods: ReadonlySet<string>) => (target: Target) => !pods.isDisjointFrom(namePods([target]))
+  const groups = [...selection.clusters.map(row => row.targets), ...selection.addable.map(target => [target])]
+  return groups.flatMap(group => {
+    const copies = without(group, targets).filter(hasPodOf(names))
+    if (copies.length === 0) return []
+    const replaced = targets.filter(hasPodOf(namePods(copies)))
+    const kept = without(targets, replaced)
+    const canJoin = !copies.some(copy => kept.some(member => isForOtherCluster(member, copy)))
+    if (!canJoin || namePods(kept).isSubsetOf(namePods(group))) return []
+    return [[...replaced.map(({ path }): Guess => ({ type: 'omit', target: path })), ...copies.map(toAddition)]]
+  })
 }
 
 /** Adds each target that got no row to the shown row. Returns the results that differ, and the targets whose effect is unknown. */
@@ -75,7 +103,7 @@ export function* tryOmittedTargets<T>(context: QueryContext<T>, rows: readonly R
     toTrial({
       type: 'not installed',
       title: nameTargetAmong(target, shown.cluster.targets, snapshot),
-      scenario: varyRow(context, shown, { type: 'add', added: identifyTarget(target) }),
+      scenario: varyRow(context, shown, toAddition(target)),
     }),
   )
   const { tried, untried } = yield* runTrials(

@@ -2,8 +2,10 @@
 
 import { canSelectLabels, requiresLabel } from '../../../analyzers/network-policy/reads.ts'
 import { titleOfTarget } from '../../../api/target-names.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import { concatTask, mapTask, type Task } from '../../../base/task.ts'
+import { shortenList } from '../../../base/wording.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { CLUSTER_DNS } from '../../../request/line/well-known-ends.ts'
 import { type ChartTarget, isChart, toReleaseOptions } from '../../charts/chart-target.ts'
@@ -20,6 +22,7 @@ import {
 import { inOtherNamespace } from '../../target-selection/releases.ts'
 import { mentionsNetworkPolicy } from '../../target-selection/rendered-charts.ts'
 import { identifyInCluster } from '../../targets/conflicts.ts'
+import { without } from '../../targets/group.ts'
 import type { ReleaseId } from '../../targets/scenario.ts'
 import { areAlternatives, isEntryPoint, type Target } from '../../targets/target.ts'
 import type { QueryContext } from '../context.ts'
@@ -30,7 +33,7 @@ import { extendRowName, type NamedScenario, type Trial } from './trials.ts'
 import { listValuesOfRelease } from './values-files.ts'
 
 /** Adds each chart that no row has, in the namespaces of the ends. A chart without workloads, or in the configured namespace, is also tried with its values files. */
-export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Task<Trial[]> {
+export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>, { namesRow = false } = {}): Task<Trial[]> {
   const { snapshot, query, options } = context
   const { targets } = row.cluster
   // Flux and Argo CD say which charts they install.
@@ -53,14 +56,18 @@ export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>): Tas
     const places = configured ? [configured] : ofEnds.filter(name => homes.length === 0 || homes.includes(name))
     return places.filter(name => name !== namespace || !unplaced.includes(neighbor))
   }
+  const nameOf = ({ path }: Target) => titleOfTarget(snapshot.nameOf(path))
   function* listIn(namespace: string, neighbor: ChartTarget, paths: readonly string[]): Task<NamedScenario[]> {
     const added: ReleaseId = { ...identifyRelease(neighbor), namespace, ...toValuesOf(paths) }
     const scenario = varyRow(context, row, { type: 'add', added })
     const [release] = (yield* buildScenario(context, scenario)).targets
     const [name = '', ...files] = [neighbor.path, ...paths].map(snapshot.nameOf).map(titleOfTarget)
     const placed = query.type === 'list' ? `${name} in namespace ${namespace}` : name
-    const title = [...(unplaced.includes(neighbor) ? [] : [row.name]), placed, ...files].reduce(extendRowName)
-    return release && fitsBeside(release, targets) ? [{ type, title, scenario }] : []
+    const rest = namesRow ? shortenList(without(targets, [neighbor]).map(nameOf), { most: DISPLAY_LIMITS.names }) : []
+    const title = [...(unplaced.includes(neighbor) ? rest : [row.name]), placed, ...files].reduce(extendRowName)
+    // A request tries a chart without workloads as an omitted target, in place of the policies that have the same names.
+    const kept = query.type === 'list' && hasNoWorkloads(neighbor) ? [] : targets
+    return release && fitsBeside(release, kept) ? [{ type, title, scenario }] : []
   }
   return yield* concatTask(others, function* (neighbor) {
     const namespaces = listNamespaces(neighbor)

@@ -100,6 +100,7 @@ const EFFECTS = {
   'chart in the configured namespace': { afterTick: 'first row', afterCross: 'first row', remedy: LIST_TARGETS },
   'other target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
   'absent target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
+  'lone target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
   'skipped release': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
   'absent folder': { afterTick: 'last row', onlyDenies: true, remedy: TIE_FOLDERS },
   /** What the files turn off, test data, and what a selection leaves out. */
