@@ -12,13 +12,15 @@ const VARIABLE = /\$+(?:\w+|\{[^}]*\}+|\([^)]*\))/g
 const ASSIGNMENT = /(?<![\w$.{-])(\w+) *([:?]?)= *(?=([^;\n]*))/g
 
 /** A loop, or the variables that `read` fills. */
-const OTHER_SETTER = /\b(?:for|select) +(\w+)|\bread +([^;|&<\n]*)/g
+const OTHER_SETTER = /\b(?:for|select) +(\w+)(?: +in\b| *;)|\bread +([^;|&<\n]*)/g
+
+const QUOTED = /"[^"\n]*"|'[^'\n]*'/g
 
 /** Maps each variable that has one plain value to it. Make's `?=` only gives a default. */
 const readConstants = memoizeByObject((script: SourceFile): Map<string, string> => {
   const text = withoutComments(script.text())
   const assignments = Map.groupBy(text.matchAll(ASSIGNMENT), ([, name = '']) => name)
-  for (const [, looped, read] of text.matchAll(OTHER_SETTER))
+  for (const [, looped, read] of text.replace(QUOTED, '').matchAll(OTHER_SETTER))
     for (const name of (looped ?? read ?? '').split(/\s+/)) assignments.delete(name)
   return new Map(
     assignments.entries().flatMap(([name, [[, , operator, written = ''], ...others]]) => {

@@ -4,43 +4,51 @@
  * accounts (rule 5 in README.md).
  */
 
-import type { Participant } from '../../analyzers/contract/reads.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { concatTask, type Task } from '../../base/task.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
-import { type DeclaredParticipant, listDeclaredParticipants } from '../snapshot/declared-participants.ts'
-import type { Target } from '../targets/target.ts'
+import { hasNameAsWords, resolvePath } from '../files/paths.ts'
+import { isSamplePath } from '../project/test-data.ts'
+import { listDeclaredParticipants, readDeclaredParticipants } from '../snapshot/declared-participants.ts'
+import type { SnapshotSettings } from '../snapshot/snapshot.ts'
+import { appliedObjects, type Target } from '../targets/target.ts'
 import { definesParticipant, hasAnyParticipant, hasParticipant, type Query } from './query.ts'
-import { mentionsParticipant } from './rendered-charts.ts'
 
 interface Placement {
-  /** Also those that an installer puts elsewhere. */
   charts: readonly InstallableChart[]
   built: readonly Target[]
   releaseOptions: ReleaseOptions
+  settings: SnapshotSettings
 }
+
+interface Account {
+  type: 'account'
+  namespace: string
+  name: string
+}
+
+/** An account that is bound in more namespaces is each tenant's own, and says nothing about a chart. */
+const MOST_NAMESPACES = 3
 
 /** Returns the releases, after moving those charts that neither the query nor an installer has placed. */
 export function* placeChartsOfBoundAccounts(
   releases: readonly ChartTarget[],
   query: Query,
-  { charts, built, releaseOptions }: Placement,
+  { charts, built, releaseOptions, settings }: Placement,
 ): Task<ChartTarget[]> {
   const movable = releaseOptions.namespace === undefined ? charts.filter(({ definition }) => !definition.namespace) : []
-  const accounts = movable.length > 0 ? listUndefinedAccounts([...built, ...releases]) : []
+  const accounts = movable.length > 0 ? listUndefinedAccounts([...built, ...releases], settings) : []
   const isAskedFor = (release: ChartTarget) =>
     query.request ? hasAnyParticipant(release, query) : query.participants[0]?.namespace === release.namespace
-  const fixed = [...built, ...releases.filter(release => release.hasOwnNamespace || isAskedFor(release))]
-  const placed = yield* concatTask(movable, function* (chart) {
-    const mentioned = accounts.filter(account => mentionsParticipant(chart, [account]))
-    const installed = fixed.filter(target => mentioned.length > 0 && isReleaseOf(chart, target))
-    // A release that stays where it is can bind an account of another namespace on purpose.
-    for (const account of mentioned.filter(each => !installed.some(target => hasParticipant(target, each)))) {
-      const release = yield* chart.deploy({ ...releaseOptions, namespace: account.namespace })
-      if (definesParticipant(release, account)) return [release]
-    }
-    return []
+  const placed = yield* concatTask(accounts.length > 0 ? movable : [], function* (chart) {
+    const current = releases.find(({ path }) => path === chart.path)
+    const isFixed = current !== undefined && isAskedFor(current)
+    if (isFixed && query.request) return []
+    // Many charts call an account "controller". And a release that stays where it is can bind a namesake on purpose.
+    const isMeant = (account: Account) =>
+      current && hasParticipant(current, account) ? !isFixed : hasNameAsWords(account.name, chart.chart.name)
+    return yield* deployForAccounts(chart, accounts.filter(isMeant), releaseOptions)
   })
   // A path can also start at the account in the default namespace, and then no other row would show it.
   const stays = (release: ChartTarget) =>
@@ -48,17 +56,30 @@ export function* placeChartsOfBoundAccounts(
   return [...new Set([...releases.filter(stays), ...placed])]
 }
 
-const isReleaseOf = ({ chart }: InstallableChart, { releases = [] }: Target): boolean =>
-  releases.some(release => release.chart.folder === chart.folder)
+function* deployForAccounts(
+  chart: InstallableChart,
+  accounts: readonly Account[],
+  options: ReleaseOptions,
+): Task<ChartTarget[]> {
+  const byNamespace = Map.groupBy(accounts, ({ namespace }) => namespace)
+  return yield* concatTask(byNamespace.size > MOST_NAMESPACES ? [] : byNamespace, function* ([namespace, expected]) {
+    const release = yield* chart.deploy({ ...options, namespace })
+    return expected.some(account => definesParticipant(release, account)) ? [release] : []
+  })
+}
 
-/** Every namespace has the account "default", and an account without a namespace can be in any. */
-function listUndefinedAccounts(targets: readonly Target[]): Participant[] {
-  const accounts = targets.flatMap(listDeclaredParticipants).filter(({ type }) => type === 'account')
-  const identify = ({ namespace, name }: DeclaredParticipant) => `${namespace}/${name}`
-  const defined = new Set(accounts.filter(({ isBound }) => !isBound).map(identify))
-  const isUndefined = ({ namespace, name }: DeclaredParticipant) =>
-    name !== 'default' && !defined.has(`${namespace}/${name}`) && !defined.has(`/${name}`)
-  return distinctBy(accounts.filter(isUndefined), identify)
-    .filter(account => account.namespace !== '' && !hasPlaceholder(identify(account)))
-    .map(({ type, namespace, name }) => ({ type, namespace, name }))
+/** Every namespace has the account "default", and an account without a namespace can be in any. Examples and tests expect nothing. */
+function listUndefinedAccounts(targets: readonly Target[], settings: SnapshotSettings): Account[] {
+  const identify = ({ namespace, name }: Omit<Account, 'type'>) => `${namespace}/${name}`
+  const declared = targets.flatMap(listDeclaredParticipants)
+  const defined = new Set(declared.filter(({ type, isBound }) => type === 'account' && !isBound).map(identify))
+  const isUndefined = ({ namespace, name }: Account) =>
+    namespace !== '' && name !== 'default' && !defined.has(`${namespace}/${name}`) && !defined.has(`/${name}`)
+  const accounts = targets.flatMap(appliedObjects).flatMap(object =>
+    object
+      .memo(readDeclaredParticipants)
+      .flatMap(({ type, namespace, name }): Account[] => (type === 'account' ? [{ type, namespace, name }] : []))
+      .filter(account => isUndefined(account) && !isSamplePath(resolvePath(object.uri), settings)),
+  )
+  return distinctBy(accounts, identify).filter(account => !hasPlaceholder(identify(account)))
 }

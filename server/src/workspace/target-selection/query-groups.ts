@@ -9,7 +9,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isChart } from '../charts/chart-target.ts'
+import { type InstallableChart, isChart } from '../charts/chart-target.ts'
 import { identifyInCluster, type ListDefinitions, listAllDefinitions, listDefinitions } from '../targets/conflicts.ts'
 import { type Groups, groupTargets } from '../targets/group.ts'
 import { appliedObjects, isEntryPoint, isPartOfTarget, type Target } from '../targets/target.ts'
@@ -36,6 +36,8 @@ interface Candidates {
   isRead: ReadTest
   /** The targets whose identities join each group. */
   ofCloud: readonly Target[]
+  /** The charts that only `helm` commands install. */
+  publishedCharts: readonly InstallableChart[]
 }
 
 /**
@@ -44,15 +46,22 @@ interface Candidates {
  * only binds the account is not an installation of it.
  */
 export function* groupForQuery(
-  { chosen, additions, isPicked, isRead, ofCloud }: Candidates,
+  { chosen, additions, isPicked, isRead, ofCloud, publishedCharts }: Candidates,
   query: Query,
   definitionsOf: ListDefinitions,
 ): Task<Groups<Target>> {
   const isDefinedIn = (target: Target) =>
     query.participants.some(participant => definesParticipant(target, participant))
   const isPart = (target: Target) => [...chosen, ...additions].some(whole => isPartOfTarget(target, whole))
+  // An installer puts this chart elsewhere. A further release is only a guess, which casts no doubt on a binding in other files.
+  const isSecondRelease = (target: Target) =>
+    query.analyzer === 'rbac' &&
+    isChart(target) &&
+    publishedCharts.some(({ chart }) => chart === target.chart) &&
+    !target.plan
   const isInstallation = (target: Target) =>
-    target.source !== 'files' && (isPicked || (!isAboutEverything(query) && isDefinedIn(target) && !isPart(target)))
+    target.source !== 'files' &&
+    (isPicked || (!isAboutEverything(query) && isDefinedIn(target) && !isPart(target) && !isSecondRelease(target)))
   const alone = new Set(chosen.filter(target => isEntryPoint(target) || isInstallation(target)))
   // Other files only join an entry point that has a participant, because they could be for any cluster.
   const joinable = [
