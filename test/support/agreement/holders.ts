@@ -109,10 +109,11 @@ const isSameSubject = (a: Subject, b: Subject): boolean => formatUser(a) === for
 
 function isListed({ list, subject, scope }: Claim, answer: Answer): boolean {
   const rows = listRows(list).filter(row => isSameSubject(row, subject))
-  if (scope === undefined) return !rows.every(onlyLacksRole)
   // `explain` installs a chart without an installer in the account's namespace, which also moves its RoleBindings.
   const isSameRelease = hasSameAssumptions(answer, list)
-  return rows.some(row => row.grantedIn === '' || (row.grantedIn === scope && (isSameRelease || !isInChart(row))))
+  const isInScope = (row: Holder) =>
+    scope === undefined ? !onlyLacksRole(row) : row.grantedIn === '' || row.grantedIn === scope
+  return rows.some(row => isInScope(row) && (row.grantedIn === '' || isSameRelease || !isInChart(row)))
 }
 
 /**
