@@ -10,7 +10,11 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
 import { hasNameAsWords, resolvePath } from '../files/paths.ts'
 import { isSamplePath } from '../project/test-data.ts'
-import { listDeclaredParticipants, readDeclaredParticipants } from '../snapshot/declared-participants.ts'
+import {
+  isBindingObject,
+  listDeclaredParticipants,
+  readDeclaredParticipants,
+} from '../snapshot/declared-participants.ts'
 import type { SnapshotSettings } from '../snapshot/snapshot.ts'
 import { appliedObjects, type Target } from '../targets/target.ts'
 import { definesParticipant, hasAnyParticipant, hasParticipant, type Query } from './query.ts'
@@ -52,11 +56,13 @@ export function* placeChartsOfBoundAccounts(
   })
   // A path can also start at the account in the default namespace, and then no other row would show it.
   const stays = (release: ChartTarget) =>
-    query.followsAccounts || isAskedFor(release) || !placed.some(({ path }) => path === release.path)
+    ((query.followsAccounts || isAskedFor(release)) && appliedObjects(release).some(isBindingObject)) ||
+    !placed.some(({ path }) => path === release.path)
   return [...new Set([...releases.filter(stays), ...placed])]
 }
 
-function* deployForAccounts(
+/** Renders a chart in each namespace in which it has one of the accounts. */
+export function* deployForAccounts(
   chart: InstallableChart,
   accounts: readonly Account[],
   options: ReleaseOptions,
@@ -69,7 +75,7 @@ function* deployForAccounts(
 }
 
 /** Every namespace has the account "default", and an account without a namespace can be in any. Examples and tests expect nothing. */
-function listUndefinedAccounts(targets: readonly Target[], settings: SnapshotSettings): Account[] {
+export function listUndefinedAccounts(targets: readonly Target[], settings: SnapshotSettings): Account[] {
   const identify = ({ namespace, name }: Omit<Account, 'type'>) => `${namespace}/${name}`
   const declared = targets.flatMap(listDeclaredParticipants)
   const defined = new Set(declared.filter(({ type, isBound }) => type === 'account' && !isBound).map(identify))

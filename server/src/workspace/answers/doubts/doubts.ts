@@ -10,6 +10,7 @@ import { findCreatedBindings } from './created-bindings.ts'
 import { findOtherDestination } from './kubectl-commands.ts'
 import { findOutsideGaps } from './outside-gaps.ts'
 import { findRejectedBuilds } from './rejected-builds.ts'
+import { findSecondReleases } from './second-releases.ts'
 import { findUnexpandedSets } from './unexpanded-sets.ts'
 
 type FindDoubts = <T>(context: QueryContext<T>, row: Row<T>) => Task<Condition[]>
@@ -38,7 +39,7 @@ function* listConditions<T>(context: QueryContext<T>, row: Row<T>): Task<readonl
   if (!isDefinite(row))
     return [...row.conditions, ...(context.query.type === 'list' ? yield* findCiliumModes(context, row) : [])]
   const ofOtherTargets = context.selection.selected.length > 0 ? [] : OF_UNSELECTED_ROWS
-  for (const findDoubts of [findCiliumModes, ...ofOtherTargets, ...OF_SCRIPTS]) {
+  for (const findDoubts of [findCiliumModes, ...ofOtherTargets, ...OF_SCRIPTS, findSecondReleases]) {
     const conditions = yield* findDoubts(context, row)
     if (conditions.length > 0) return conditions
   }

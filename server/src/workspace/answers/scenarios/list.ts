@@ -117,7 +117,9 @@ function* guessNeighbors<T>(context: QueryContext<T>, rows: readonly Row<T>[]): 
 
 function addRows<T>(context: QueryContext<T>, tried: readonly TriedScenario<T>[], known: T): QueryContext<T> {
   const { selection, query } = context
-  const scenarios = distinctBy(tried, ({ title, cluster }) => title ?? cluster)
+  // Two releases of one chart can have one title.
+  const differingFirst = [...tried.filter(({ effect }) => effect), ...tried.filter(({ effect }) => !effect)]
+  const scenarios = distinctBy(differingFirst, ({ title, cluster }) => title ?? cluster)
   const listClusters = (isWanted: (each: TriedScenario<T>) => boolean) =>
     scenarios.filter(isWanted).map(({ cluster }) => cluster)
   const first = listClusters(({ effect }) => effect === 'first row')
