@@ -62,6 +62,7 @@ const TABLES: Record<string, [expression: string, result: unknown][]> = {
   ],
   'unknown values': [
     ['"a-${u}"', `a-${PLACEHOLDER}`],
+    ['false && tolist([{ a = 1 }, u])', false],
     ['[length([u]), u && false, "a${u}" == ""]', [1, false, false]],
     ['[format("%03d", u), jsonencode(u), coalesce(1, u)]', [UNKNOWN, UNKNOWN, UNKNOWN]],
     ['try("a-${u.b}", "c")', UNKNOWN],

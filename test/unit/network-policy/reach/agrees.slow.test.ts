@@ -43,7 +43,7 @@ function assertAgrees(texts: SourceText[]): void {
   const found = reach(texts)
   const explain = openWorkspace(texts).explain
   const ports = PROTOCOLS.flatMap(protocol => tellingPorts(found).map(port => ({ protocol, port })))
-  for (const ends of pairsOf(found)) {
+  for (const ends of pairsOf(found, texts)) {
     const verdict = verdictOn(found, ends)
     assert(verdict, JSON.stringify(ends))
     const results = ports.flatMap(port => {
@@ -106,7 +106,7 @@ function assertFollows(texts: SourceText[]): void {
     ),
   )
   for (const { ends, verdict } of [
-    ...pairsOf(found).map(ends => ({ ends, verdict: verdictOn(found, ends) })),
+    ...pairsOf(found, texts).map(ends => ({ ends, verdict: verdictOn(found, ends) })),
     ...named,
   ]) {
     assert(verdict)
@@ -138,7 +138,11 @@ function assertFollows(texts: SourceText[]): void {
 const isUncertain = ({ allowed, dependsOn }: ReachSide): boolean => allowed === 'depends' || dependsOn !== undefined
 
 /** An end whose namespace the files do not specify has the namespace "", which no request can name. */
-function pairsOf({ ends }: Reach): Pick<Connection, 'from' | 'to'>[] {
+function pairsOf({ ends }: Reach, texts: readonly SourceText[]): Pick<Connection, 'from' | 'to'>[] {
+  // A request reads the address of a pod as that pod, which has its own cell.
+  const stated = texts.flatMap(({ text }) => text.match(/(?<=\bpodIP: *["']?)[\d.]+/g) ?? [])
+  const outsideOf = (groups: ReachWorkload['outside']['to']) =>
+    tellingAddresses(groups).filter(ip => ![...POD_IPS, ...stated].includes(ip))
   const workloads = ends.filter(end => end.type === 'workload').filter(({ namespace }) => namespace !== '')
   return workloads.flatMap(one => [
     ...workloads.map(other => ({ from: endOf(one), to: endOf(other) })),
@@ -146,9 +150,6 @@ function pairsOf({ ends }: Reach): Pick<Connection, 'from' | 'to'>[] {
     ...outsideOf(one.outside.from).map(ip => ({ from: { type: 'address' as const, ip }, to: endOf(one) })),
   ])
 }
-
-const outsideOf = (groups: ReachWorkload['outside']['to']): string[] =>
-  tellingAddresses(groups).filter(ip => !POD_IPS.some(own => own === ip))
 
 function endOf({ kind, namespace, name, podLabels }: ReachWorkload): End {
   if (podLabels) return { type: 'selector', namespace, podLabels: withUnusedLabel(podLabels) }

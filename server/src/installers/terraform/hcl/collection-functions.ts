@@ -89,7 +89,9 @@ function element([list, index]: HclList): HclValue {
 
 /** A true map converts the default to the type of its items. */
 function convertDefault(fallback: HclValue, sample: HclValue): HclValue | undefined {
-  if (sample === null || fallback === null || isUnknown(fallback)) return fallback
+  if (sample === null || fallback === null) return fallback
+  if (isUnknown(fallback))
+    return fallback.pattern === undefined ? deriveUnknown(`a conversion to ${typeof sample}`, [fallback]) : fallback
   if (typeof sample === 'string') return toText(fallback)
   if (isUnknown(sample)) return undefined
   return typeof sample === typeof fallback

@@ -73,10 +73,11 @@ function isEqual([a = null, b = null]: HclList): HclValue {
 const shortCircuit =
   (deciding: boolean): HclFunction =>
   args => {
-    const known = args.filter(arg => arg !== null && !isUnknown(arg)).map(toBoolean)
+    // An operand with an unknown part can fail, and the other operand then hides that error.
+    const known = args.filter(arg => arg !== null && !findUnknown(arg)).map(toBoolean)
     if (args.includes(null)) return deriveUnknown(deciding ? '||' : '&&', args)
     if (known.includes(deciding)) return deciding
-    return args.some(isUnknown) ? deriveUnknown(deciding ? '||' : '&&', args) : !deciding
+    return findUnknown(args) ? deriveUnknown(deciding ? '||' : '&&', args) : !deciding
   }
 
 function coalesce(args: HclList): HclValue {
