@@ -5,7 +5,7 @@
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { moveToFront } from '../../../base/move-to-front.ts'
-import { concatTask, type Task } from '../../../base/task.ts'
+import { completedTask, concatTask, type Task } from '../../../base/task.ts'
 import type { JoinedTargets } from '../../target-selection/joined-targets.ts'
 import { isAboutConnections, isAccessQuery, isFinalValue, type QueryContext, type ScenarioRow } from '../context.ts'
 import { chooseShownRow, evaluateRows } from '../evaluate-rows.ts'
@@ -18,7 +18,7 @@ import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets } from './omitted-targets.ts'
 import { guessSkippedReleases } from './optional-releases.ts'
 import { guessOtherCharts } from './other-charts.ts'
-import { effectsOf, runTrials, type Trial, type TriedScenario } from './trials.ts'
+import { effectsOf, type NamedScenario, runTrials, type Trial, type TriedScenario } from './trials.ts'
 import { guessValuesFiles } from './values-files.ts'
 import { guessValuesSets } from './values-sets.ts'
 
@@ -53,7 +53,7 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   let isComplete = selection.isComplete
   for (const listTrials of lists) {
     const { tried, untried } = yield* runTrials(context, known, yield* listTrials(context, rows))
-    const varied = yield* varyLoneTargets(context, tried, [...known, ...differing])
+    const varied = yield* varyScenarios(context, tried, [...known, ...differing])
     const forRows = [...tried, ...varied].filter(({ effect }) => effect !== 'note')
     if (forRows.some(({ effect }) => effect)) differing.push(...forRows)
     // The answer to a request is now a table, and a longer one would not help. A list needs the entries of all scenarios.
@@ -64,21 +64,23 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   return differing.length > 0 ? addRows(searched, differing, value) : searched
 }
 
-/**
- * A request also varies the values of a target alone. So a list of connections does too, because another target can deny what these
- * values open. In RBAC, no target can.
- */
-function varyLoneTargets<T>(
+/** What a request varies in a row that a list only has as a scenario. */
+const VARIATIONS: Partial<Record<NamedScenario['type'], readonly ListTrials[]>> = {
+  'lone target': OF_VALUES,
+  'other copy': [(context, rows) => completedTask(rows.flatMap(row => guessAbsentTargets(context, row)))],
+}
+
+/** Only a list of connections needs this, because another target can deny what a variation opens. In RBAC, no target can. */
+function varyScenarios<T>(
   context: QueryContext<T>,
   scenarios: readonly TriedScenario<T>[],
   known: readonly Pick<Row<T>, 'cluster' | 'value'>[],
 ): Task<TriedScenario<T>[]> {
-  const lone = scenarios.filter(({ type }) => type === 'lone target' && isAboutConnections(context.query))
-  return concatTask(lone, function* (alone) {
-    const rows = [{ ...alone, name: alone.title ?? '' }]
-    const trials = yield* concatTask(OF_VALUES, listTrials => listTrials(context, rows))
-    const { tried } = yield* runTrials(context, [alone, ...known], trials)
-    // The target alone keeps its name, and is only a row if it differs itself.
+  return concatTask(isAboutConnections(context.query) ? scenarios : [], function* (scenario) {
+    const rows = [{ ...scenario, name: scenario.title ?? '' }]
+    const trials = yield* concatTask(VARIATIONS[scenario.type] ?? [], listTrials => listTrials(context, rows))
+    const { tried } = yield* runTrials(context, [scenario, ...known], trials)
+    // The varied scenario keeps its name, and is only a row if it differs itself.
     return tried.flatMap(({ original, ...each }) => (each.effect ? each : []))
   })
 }
@@ -103,16 +105,19 @@ function* guessPlacements<T>(context: QueryContext<T>, rows: readonly Row<T>[]):
     : []
 }
 
+/** A request varies its first row, which can be any row of a list. Each further row multiplies the time of the list. */
+const VARIED_ROWS = 3
+
 function* guessNeighbors<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   if (!restsOnPlacement(context, rows)) return []
-  const first = rows[0] as Row<T>
-  const shown = context.query.type === 'list' ? chooseShownRow(rows, context) : first
-  return [
-    ...(yield* guessOtherCharts(context, shown)),
-    ...guessAbsentTargets(context, shown),
-    // A list can show a larger row than the one that a request varies.
-    ...(shown === first ? [] : yield* guessOtherCharts(context, first, { namesRow: true })),
-  ]
+  const isList = context.query.type === 'list'
+  const shown = isList ? chooseShownRow(rows, context) : (rows[0] as Row<T>)
+  return yield* concatTask(new Set([shown, ...(isList ? rows.slice(0, VARIED_ROWS) : [])]), function* (row) {
+    return [
+      ...(yield* guessOtherCharts(context, row, { namesRow: row !== shown })),
+      ...guessAbsentTargets(context, row),
+    ]
+  })
 }
 
 function addRows<T>(context: QueryContext<T>, tried: readonly TriedScenario<T>[], known: T): QueryContext<T> {

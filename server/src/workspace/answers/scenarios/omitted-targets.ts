@@ -28,11 +28,13 @@ export function* guessOmittedTargets<T>(context: QueryContext<T>, rows: readonly
       ...selection.addable,
       ...(isAboutConnections(query) ? listPolicyTargetsBeside(shown, selection) : []),
     ]
-    const guesses = [
-      ...targets.map((target): Guess[] => [toAddition(target)]),
-      ...(isAboutConnections(query) ? listReplacements(shown, selection) : []),
+    const replacements = isAboutConnections(query) ? listReplacements(shown, selection) : []
+    return [
+      ...targets.map(target =>
+        toTrial({ type: 'omitted target', scenario: varyRow(context, shown, toAddition(target)) }),
+      ),
+      ...replacements.map(guesses => toTrial({ type: 'other copy', scenario: varyRow(context, shown, ...guesses) })),
     ]
-    return guesses.map(each => toTrial({ type: 'omitted target', scenario: varyRow(context, shown, ...each) }))
   }
   if (rows.some(({ value }) => query.isFinal(value))) return []
   const isAllowed = rows.every(({ value }) => query.isAllowed(value))

@@ -96,6 +96,7 @@ const EFFECTS = {
     remedy: createRemedy('name-namespaces', NAME_BOTH_ENDS),
   },
   'omitted target': { afterTick: 'first row', countsUnknown: true, remedy: JOIN_TARGETS },
+  'other copy': { afterTick: 'first row', remedy: JOIN_TARGETS },
   'allowing target': { afterTick: 'last row', afterCross: 'last row', remedy: JOIN_TARGETS },
   'chart in the configured namespace': { afterTick: 'first row', afterCross: 'first row', remedy: LIST_TARGETS },
   'other target': { afterTick: 'last row', afterCross: 'last row', remedy: LIST_TARGETS },
