@@ -4,6 +4,7 @@
  */
 
 import type { Connection, End, ParsedRequest } from '../../api/request.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { completedTask, mapTask } from '../../base/task.ts'
 import { listFirstNames } from '../../base/wording.ts'
@@ -174,9 +175,6 @@ function guessDestinations(error: DialError, services: readonly FileService[]): 
   return serviceDestinations.length > 0 ? serviceDestinations : undefined
 }
 
-/** A whole answer for each pod takes long in a large repository. */
-const MOST_PODS_TO_ASK = 10
-
 /**
  * Screening leaves out further scenarios. A chart with a default deny may cut off every pod, and would hide a likelier source.
  * So whole answers are only computed if there is none.
@@ -187,7 +185,7 @@ function* findLikeliestSuspects(
 ): Task<Suspects[]> {
   const suspects = yield* mapTask(destinations, destination => findSuspects(destination, pods, screen))
   const hasSuspect = suspects.some(({ cutOff, mayBeCutOff }) => cutOff.length > 0 || mayBeCutOff.length > 0)
-  if (hasSuspect || (pods.length > MOST_PODS_TO_ASK && !(yield* hasPolicyCharts()))) return suspects
+  if (hasSuspect || (pods.length > INPUT_LIMITS.possibleSources && !(yield* hasPolicyCharts()))) return suspects
   // No file says that such a scenario is installed, so its denial is never certain.
   function* ask(connection: Connection): Task<true | 'depends'> {
     return (yield* isAllowed(connection)) || 'depends'

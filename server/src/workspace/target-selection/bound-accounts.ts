@@ -5,6 +5,7 @@
  */
 
 import { distinctBy } from '../../base/distinct-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { concatTask, type Task } from '../../base/task.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ChartTarget, InstallableChart, ReleaseOptions } from '../charts/chart-target.ts'
@@ -31,9 +32,6 @@ interface Account {
   namespace: string
   name: string
 }
-
-/** An account that is bound in more namespaces is each tenant's own, and says nothing about a chart. */
-const MOST_NAMESPACES = 3
 
 /** Returns the releases, after moving those charts that neither the query nor an installer has placed. */
 export function* placeChartsOfBoundAccounts(
@@ -68,10 +66,13 @@ export function* deployForAccounts(
   options: ReleaseOptions,
 ): Task<ChartTarget[]> {
   const byNamespace = Map.groupBy(accounts, ({ namespace }) => namespace)
-  return yield* concatTask(byNamespace.size > MOST_NAMESPACES ? [] : byNamespace, function* ([namespace, expected]) {
-    const release = yield* chart.deploy({ ...options, namespace })
-    return expected.some(account => definesParticipant(release, account)) ? [release] : []
-  })
+  return yield* concatTask(
+    byNamespace.size > INPUT_LIMITS.boundNamespaces ? [] : byNamespace,
+    function* ([namespace, expected]) {
+      const release = yield* chart.deploy({ ...options, namespace })
+      return expected.some(account => definesParticipant(release, account)) ? [release] : []
+    },
+  )
 }
 
 /** Every namespace has the account "default", and an account without a namespace can be in any. Examples and tests expect nothing. */

@@ -19,9 +19,15 @@ export const languageStatus = (page: Page) => {
   /** Rests the pointer on the braces; a line for each status: text and detail. */
   const read = async (): Promise<string[]> => {
     await openStatus()
-    const lines = await shown.locator('.left').all()
-    // The detail has no element of its own in every version, and only some print a dash before it.
-    return await Promise.all(lines.map(async line => (await line.innerText()).replace(/[\s–]+/g, ' ').trim()))
+    // Only a style sheet separates the text from the detail.
+    return await shown.locator('.left').evaluateAll(lines =>
+      lines.map(line =>
+        Array.from(line.childNodes, (part: { textContent: string | null }) => part.textContent)
+          .join(' ')
+          .replace(/\s+/g, ' ')
+          .trim(),
+      ),
+    )
   }
 
   /** Clicks the link of this name there. */

@@ -23,6 +23,9 @@ function findVerdict({ ends, matrix, verdicts }: Reach, from: string, to: string
 function assertHasDifferences(merged: Reach, shown: Reach, otherList: Reach): void {
   const titles = shown.ends.flatMap(end => (end.type === 'workload' && !end.podLabels ? end.title : []))
   for (const [from, to] of titles.flatMap(source => titles.map(destination => [source, destination] as const))) {
+    // A pod always reaches itself. An entry that names a group on both sides does not leave that pair out.
+    if (from === to && shown.ends.some(end => end.title === from && end.type === 'workload' && end.kind === 'Pod'))
+      continue
     const [verdict, otherVerdict] = [findVerdict(shown, from, to), findVerdict(otherList, from, to)]
     if (verdict.allowed === 'depends' || otherVerdict.allowed === 'depends') continue
     const added = (merged.allowedElsewhere ?? []).filter(

@@ -15,7 +15,7 @@ import { guessAddOnApis } from './add-on-apis.ts'
 import { guessLoneTargets } from './lone-targets.ts'
 import { guessNamedToggles } from './named-toggles.ts'
 import { guessOtherNamespaces } from './namespaces.ts'
-import { guessOmittedTargets } from './omitted-targets.ts'
+import { guessOmittedTargets, namePods } from './omitted-targets.ts'
 import { guessSkippedReleases } from './optional-releases.ts'
 import { guessOtherCharts } from './other-charts.ts'
 import { effectsOf, type NamedScenario, runTrials, type Trial, type TriedScenario } from './trials.ts'
@@ -105,14 +105,15 @@ function* guessPlacements<T>(context: QueryContext<T>, rows: readonly Row<T>[]):
     : []
 }
 
-/** A request varies its first row, which can be any row of a list. Each further row multiplies the time of the list. */
-const VARIED_ROWS = 3
-
+/** A request varies its first row, which can be any row of a list that has the same pods. */
 function* guessNeighbors<T>(context: QueryContext<T>, rows: readonly Row<T>[]): Task<Trial[]> {
   if (!restsOnPlacement(context, rows)) return []
   const isList = context.query.type === 'list'
   const shown = isList ? chooseShownRow(rows, context) : (rows[0] as Row<T>)
-  return yield* concatTask(new Set([shown, ...(isList ? rows.slice(0, VARIED_ROWS) : [])]), function* (row) {
+  const pods = namePods(isList ? shown.cluster.targets : [])
+  const hasSamePods = ({ cluster }: Row<T>) =>
+    pods.size > 0 && pods.symmetricDifference(namePods(cluster.targets)).size === 0
+  return yield* concatTask(new Set([shown, ...rows.filter(hasSamePods)]), function* (row) {
     return [
       ...(yield* guessOtherCharts(context, row, { namesRow: row !== shown })),
       ...guessAbsentTargets(context, row),

@@ -69,7 +69,7 @@ function listPolicyTargetsBeside({ cluster }: Row<unknown>, { clusters, selected
   )
 }
 
-const namePods = (targets: readonly Target[]): Set<string> =>
+export const namePods = (targets: readonly Target[]): Set<string> =>
   new Set(listPods(targets).map(({ namespace, name }) => `${namespace}/${name}`))
 
 /**
