@@ -66,7 +66,8 @@ export function* guessOtherCharts<T>(context: QueryContext<T>, row: Row<T>, { na
     const rest = namesRow ? shortenList(without(targets, [neighbor]).map(nameOf), { most: DISPLAY_LIMITS.names }) : []
     const title = [...(unplaced.includes(neighbor) ? rest : [row.name]), placed, ...files].reduce(extendRowName)
     // A request tries a chart without workloads as an omitted target, in place of the policies that have the same names.
-    const kept = query.type === 'list' && hasNoWorkloads(neighbor) && !neighbor.plan && paths.length === 0 ? [] : targets
+    const kept =
+      query.type === 'list' && hasNoWorkloads(neighbor) && !neighbor.plan && paths.length === 0 ? [] : targets
     return release && fitsBeside(release, kept) ? [{ type, title, scenario }] : []
   }
   return yield* concatTask(others, function* (neighbor) {
