@@ -9,6 +9,8 @@ const FILES_IN_KUBE_SYSTEM = 'only explain doubts whether files without a namesp
 
 const KNOWN_DIFFERENCES = {
   permissions: {
+    'allow/already-allowed/role-beside-two-overlays':
+      'only explain doubts an overlay without the folder that has its role',
     'allow/charts/role-that-another-chart-binds':
       'only explain has a row for a chart without the chart that has its role',
     'allow/other-builds/overlay-has-an-unknown-patch': GAP_IN_OTHER_NAMESPACE,
@@ -28,6 +30,8 @@ const KNOWN_DIFFERENCES = {
     'explain/outside-files/other-environment-names-its-files-differently':
       'only explain has a row for a copy of the account without any binding',
     'permissions/admin-paths/shown-steps-come-first': GAP_IN_OTHER_NAMESPACE,
+    'permissions/holders/binding-expects-a-second-release': CHART_FOLLOWS_REQUEST,
+    'permissions/holders/guard-bound-account-is-defined': CHART_FOLLOWS_REQUEST,
   },
   reach: {
     'allow/network-policy/one-policy-for-each-rule': FILES_IN_KUBE_SYSTEM,
