@@ -86,19 +86,13 @@ const listCitedFiles = (steps: readonly TraceStep[] = []): string[] =>
   steps.flatMap(step => [step.uri, ...listCitedFiles(step.steps)])
 
 /**
- * Copies the objects of the answers' targets into one folder. The name of a target starts with its folder. An answer only names
+ * Copies the objects of the answer's targets into one folder. The name of a target starts with its folder. An answer only names
  * the targets that decide, so those of the other policies in its trace are added.
  */
-function mergeTargets(
-  requests: readonly string[],
-  files: readonly SourceText[],
-  texts: readonly string[],
-): SourceText[] {
+function mergeTargets(request: string, files: readonly SourceText[], texts: readonly string[]): SourceText[] {
   const folderOf = (path: string) => path.split('/')[0]
-  const folders = requests
-    .flatMap(request => explain(files, request, OPTIONS).slice(0, 1))
-    .flatMap(({ targets, trace }) => [...targets, ...listCitedFiles(trace)])
-    .map(folderOf)
+  const [answer] = explain(files, request, OPTIONS)
+  const folders = [...(answer?.targets ?? []), ...listCitedFiles(answer?.trace)].map(folderOf)
   const identities = files
     .filter(({ uri }) => folders.includes(folderOf(uri)))
     .flatMap(({ text }) => text.split('\n---\n').map(identityOf))
@@ -106,19 +100,10 @@ function mergeTargets(
   return [...toFolder('files', 'cluster', objects), FURTHER_FILE]
 }
 
-/**
- * `diff` also compares a target alone. A connection that it opens there may already be open in the answer's cluster, to which the
- * targets with the ends of that connection belong.
- */
-function isAlreadyOpen(
-  change: string,
-  request: string,
-  files: readonly SourceText[],
-  texts: readonly string[],
-): boolean {
+/** `diff` also compares a kustomization alone. A connection that it opens there may already be open in the answer's cluster. */
+function isAlreadyOpen(change: string, cluster: readonly SourceText[]): boolean {
   const [sign, from, to, protocol, port] = change.split(' ')
-  const opened = `${from} -> ${to} ${protocol} ${port}`
-  return sign === '+' && explain(mergeTargets([request, opened], files, texts), opened, OPTIONS)[0]?.word === 'Allowed'
+  return sign === '+' && explain(cluster, `${from} -> ${to} ${protocol} ${port}`, OPTIONS)[0]?.word === 'Allowed'
 }
 
 test.each(REQUESTS)('each edit for $request lists what diff shows', async ({ request, asked, objects }) => {
@@ -134,7 +119,7 @@ test.each(REQUESTS)('each edit for $request lists what diff shows', async ({ req
       fc.pre(edits.length > 0)
       for (const edit of edits) {
         const unlisted = findUnlisted(diff(applyEdit(files, edit), files, OPTIONS), edit.alsoOpens).filter(
-          change => change !== asked && !isAlreadyOpen(change, request, files, texts),
+          change => change !== asked && !isAlreadyOpen(change, mergeTargets(request, files, texts)),
         )
         assert.deepEqual(unlisted, [], `"${edit.title}" does not list: ${unlisted.join(', ')}`)
       }
