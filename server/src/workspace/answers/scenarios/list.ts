@@ -5,7 +5,7 @@
 
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { moveToFront } from '../../../base/move-to-front.ts'
-import { completedTask, concatTask, type Task } from '../../../base/task.ts'
+import { completedTask, concatTask, mapTask, type Task } from '../../../base/task.ts'
 import type { JoinedTargets } from '../../target-selection/joined-targets.ts'
 import { isAboutConnections, isAccessQuery, isFinalValue, type QueryContext, type ScenarioRow } from '../context.ts'
 import { chooseShownRow, evaluateRows } from '../evaluate-rows.ts'
@@ -18,7 +18,14 @@ import { guessOtherNamespaces } from './namespaces.ts'
 import { guessOmittedTargets, namePods } from './omitted-targets.ts'
 import { guessSkippedReleases } from './optional-releases.ts'
 import { guessOtherCharts } from './other-charts.ts'
-import { effectsOf, type NamedScenario, runTrials, type Trial, type TriedScenario } from './trials.ts'
+import {
+  effectsOf,
+  type NamedScenario,
+  runTrials,
+  type Trial,
+  type TrialResults,
+  type TriedScenario,
+} from './trials.ts'
 import { guessValuesFiles } from './values-files.ts'
 import { guessValuesSets } from './values-sets.ts'
 
@@ -54,11 +61,11 @@ export function* withScenarios<T>(context: QueryContext<T>): Task<QueryContext<T
   for (const listTrials of lists) {
     const { tried, untried } = yield* runTrials(context, known, yield* listTrials(context, rows))
     const varied = yield* varyScenarios(context, tried, [...known, ...differing])
-    const forRows = [...tried, ...varied].filter(({ effect }) => effect !== 'note')
+    const forRows = [...tried, ...varied.tried].filter(({ effect }) => effect !== 'note')
     if (forRows.some(({ effect }) => effect)) differing.push(...forRows)
     // The answer to a request is now a table, and a longer one would not help. A list needs the entries of all scenarios.
     if (differing.length > 0 && isAccessQuery(query)) return addRows(context, differing, value)
-    isComplete &&= untried === 0
+    isComplete &&= untried + varied.untried === 0
   }
   const searched = { ...context, selection: { ...selection, isComplete } }
   return differing.length > 0 ? addRows(searched, differing, value) : searched
@@ -71,18 +78,21 @@ const VARIATIONS: Partial<Record<NamedScenario['type'], readonly ListTrials[]>> 
 }
 
 /** Only a list of connections needs this, because another target can deny what a variation opens. In RBAC, no target can. */
-function varyScenarios<T>(
+function* varyScenarios<T>(
   context: QueryContext<T>,
   scenarios: readonly TriedScenario<T>[],
   known: readonly Pick<Row<T>, 'cluster' | 'value'>[],
-): Task<TriedScenario<T>[]> {
-  return concatTask(isAboutConnections(context.query) ? scenarios : [], function* (scenario) {
+): Task<TrialResults<T>> {
+  const results = yield* mapTask(isAboutConnections(context.query) ? scenarios : [], function* (scenario) {
     const rows = [{ ...scenario, name: scenario.title ?? '' }]
     const trials = yield* concatTask(VARIATIONS[scenario.type] ?? [], listTrials => listTrials(context, rows))
-    const { tried } = yield* runTrials(context, [scenario, ...known], trials)
-    // The varied scenario keeps its name, and is only a row if it differs itself.
-    return tried.flatMap(({ original, ...each }) => (each.effect ? each : []))
+    return yield* runTrials(context, [scenario, ...known], trials)
   })
+  return {
+    // The varied scenario keeps its name, and is only a row if it differs itself.
+    tried: results.flatMap(({ tried }) => tried).flatMap(({ original, ...each }) => (each.effect ? each : [])),
+    untried: results.reduce((sum, { untried }) => sum + untried, 0),
+  }
 }
 
 function hasOneVerdict<T>({ query }: QueryContext<T>, rows: readonly Row<T>[]): boolean {

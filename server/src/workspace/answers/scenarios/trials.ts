@@ -115,12 +115,18 @@ export interface TriedScenario<T> extends NamedScenario, Omit<Row<T>, 'name'> {
   effect: Effect | undefined
 }
 
-/** Keeps the first scenario of each trial that differs from the `known` results, or else its first. `untried` counts the trials beyond the cap. */
+export interface TrialResults<T> {
+  tried: TriedScenario<T>[]
+  /** The number of trials beyond the cap. */
+  untried: number
+}
+
+/** Keeps the first scenario of each trial that differs from the `known` results, or else its first. */
 export function* runTrials<T>(
   context: QueryContext<T>,
   known: readonly Result<T>[],
   trials: readonly Trial[],
-): Task<{ tried: TriedScenario<T>[]; untried: number }> {
+): Task<TrialResults<T>> {
   const tried = yield* concatTask(trials.slice(0, INPUT_LIMITS.scenarios), function* (trial) {
     const agreeing: TriedScenario<T>[] = []
     for (const named of yield* trial()) {
