@@ -40,12 +40,17 @@ export const listKindsForChanges = (changed: readonly DeployedObject[]): string[
     ? ROLES_AND_BINDINGS
     : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? CONNECTION_POLICY_KINDS : []),
-  ...(changed.some(({ object, target }) => isNetworkPolicy(object) && target.source !== 'chart') ? WORKLOAD_KINDS : []),
+  ...(changed.some(isPolicyForOtherTargets) ? WORKLOAD_KINDS : []),
 ]
 
+/** Rendering the workloads of all charts takes long, and a chart's policy is usually for the chart's own pods. */
+const isPolicyForOtherTargets = (changed: DeployedObject): boolean =>
+  isNetworkPolicy(changed.object) &&
+  (changed.target.source !== 'chart' || !listWorkloads(changed.target).some(workload => canSelect(changed, workload)))
+
 /**
- * Creates a predicate for objects that are relevant to the changed objects. `targets` is searched for bindings and
- * aggregated roles.
+ * Creates a predicate for objects that are relevant to the changed objects. `targets` is searched for bindings,
+ * aggregated roles and selected pods.
  */
 export function createChangeTest(changed: readonly DeployedObject[], targets: readonly Target[]): ReadTest {
   const changedObjects = new Set(changed.map(({ object }) => object))
@@ -54,7 +59,7 @@ export function createChangeTest(changed: readonly DeployedObject[], targets: re
     ...findBindingsOfIdentities(changed, targets),
   ])
   const isRelevantToRbac = createRbacChangeTest([...changedObjects, ...accountBindings].filter(isRbacObject), targets)
-  const isRelevantToNetwork = createNetworkChangeTest(changed)
+  const isRelevantToNetwork = createNetworkChangeTest(changed, targets)
   return (object, target) =>
     changedObjects.has(object) ||
     accountBindings.has(object) ||
@@ -119,10 +124,15 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], targets: rea
  * Creates a predicate that matches the workloads and Namespaces that a changed policy refers to. It also matches
  * policies that refer to a changed workload or Namespace, or to pods that a changed policy selects.
  */
-function createNetworkChangeTest(changedObjects: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
+function createNetworkChangeTest(
+  changedObjects: readonly DeployedObject[],
+  targets: readonly Target[],
+): (candidate: DeployedObject) => boolean {
   const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
   const selectedPods = policies.flatMap(policy =>
-    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
+    [...listWorkloads(policy.target), ...targets.flatMap(listWorkloads).filter(pod => refersTo(policy, pod))].filter(
+      workload => canSelect(policy, workload),
+    ),
   )
   const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   const services = changedObjects.filter(({ object }) => object.kind === 'Service')
