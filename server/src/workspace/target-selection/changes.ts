@@ -129,11 +129,11 @@ function createNetworkChangeTest(
   targets: readonly Target[],
 ): (candidate: DeployedObject) => boolean {
   const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
-  const selectedPods = policies.flatMap(policy =>
-    [...listWorkloads(policy.target), ...targets.flatMap(listWorkloads).filter(pod => refersTo(policy, pod))].filter(
-      workload => canSelect(policy, workload),
-    ),
-  )
+  const allWorkloads = policies.length > 0 ? targets.flatMap(listWorkloads) : []
+  const selectedPods = policies.flatMap(policy => {
+    const referred = allWorkloads.filter(workload => refersTo(policy, workload))
+    return [...listWorkloads(policy.target), ...referred].filter(workload => canSelect(policy, workload))
+  })
   const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   const services = changedObjects.filter(({ object }) => object.kind === 'Service')
   return candidate => {
