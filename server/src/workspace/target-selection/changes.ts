@@ -49,8 +49,8 @@ const isPolicyForOtherTargets = (changed: DeployedObject): boolean =>
   (changed.target.source !== 'chart' || !listWorkloads(changed.target).some(workload => canSelect(changed, workload)))
 
 /**
- * Creates a predicate for objects that are relevant to the changed objects. `targets` is searched for bindings,
- * aggregated roles and selected pods.
+ * Creates a predicate for objects that are relevant to the changed objects. `targets` is searched for bindings and
+ * aggregated roles.
  */
 export function createChangeTest(changed: readonly DeployedObject[], targets: readonly Target[]): ReadTest {
   const changedObjects = new Set(changed.map(({ object }) => object))
@@ -59,7 +59,7 @@ export function createChangeTest(changed: readonly DeployedObject[], targets: re
     ...findBindingsOfIdentities(changed, targets),
   ])
   const isRelevantToRbac = createRbacChangeTest([...changedObjects, ...accountBindings].filter(isRbacObject), targets)
-  const isRelevantToNetwork = createNetworkChangeTest(changed, targets)
+  const isRelevantToNetwork = createNetworkChangeTest(changed)
   return (object, target) =>
     changedObjects.has(object) ||
     accountBindings.has(object) ||
@@ -124,16 +124,11 @@ function createRbacChangeTest(changed: readonly KubernetesObject[], targets: rea
  * Creates a predicate that matches the workloads and Namespaces that a changed policy refers to. It also matches
  * policies that refer to a changed workload or Namespace, or to pods that a changed policy selects.
  */
-function createNetworkChangeTest(
-  changedObjects: readonly DeployedObject[],
-  targets: readonly Target[],
-): (candidate: DeployedObject) => boolean {
+function createNetworkChangeTest(changedObjects: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
   const policies = changedObjects.filter(({ object }) => isNetworkPolicy(object))
-  const allWorkloads = policies.length > 0 ? targets.flatMap(listWorkloads) : []
-  const selectedPods = policies.flatMap(policy => {
-    const referred = allWorkloads.filter(workload => refersTo(policy, workload))
-    return [...listWorkloads(policy.target), ...referred].filter(workload => canSelect(policy, workload))
-  })
+  const selectedPods = policies.flatMap(policy =>
+    listWorkloads(policy.target).filter(workload => canSelect(policy, workload)),
+  )
   const affectedObjects = [...changedObjects.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
   const services = changedObjects.filter(({ object }) => object.kind === 'Service')
   return candidate => {
