@@ -46,7 +46,7 @@ async function startHistory(platform: Platform): Promise<History> {
   const editor = await startEditor(top, ['repo'], platform)
   let count = 0
   const createName = () => `n${++count}`
-  return { top, editor, tabs: new Map(), latePaths: [], hasLostEvent: false, createName }
+  return { top, platform, editor, tabs: new Map(), latePaths: [], hasLostEvent: false, createName }
 }
 
 async function askEverything(editor: Editor, paths: readonly string[]) {
@@ -109,6 +109,13 @@ const FOUND: RandomStep[][] = [
     { action: 'delete a file', watcher: 'complete', seed: 372591664 },
     { action: 'write a binding', watcher: 'complete', seed: 200573550 },
     { action: 'write a binding', watcher: 'complete', seed: 2101170889 },
+  ],
+  // An open configuration above the workspace is reloaded, and deleted at once.
+  [
+    { action: 'write a configuration', watcher: 'complete', seed: 325523454 },
+    { action: 'open a file', watcher: 'complete', seed: 1276562251 },
+    { action: 'write a configuration', watcher: 'late', seed: 1864715631 },
+    { action: 'delete an open file', watcher: 'only the top folder', seed: 370731565 },
   ],
 ]
 

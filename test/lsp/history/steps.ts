@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path'
 import { vi } from 'vitest'
 import { CancellationTokenSource } from 'vscode-languageserver'
 import type { Random } from '../../support/random.ts'
-import { type Editor, ROLE_FILE } from './editor.ts'
+import { type Editor, type Platform, ROLE_FILE } from './editor.ts'
 import { binding, chart, GO_FILE, role } from './manifests.ts'
 
 export interface Tab {
@@ -24,6 +24,7 @@ export interface Tab {
 
 export interface History {
   readonly top: string
+  readonly platform: Platform
   readonly editor: Editor
   readonly tabs: Map<string, Tab>
   /** The events that the watcher sends after the next step. */
@@ -210,9 +211,20 @@ export async function runStep(history: History, { action, watcher, random }: Ste
     const text = disk.get(path) ?? tab.text
     if (!tab.isDirty && text !== tab.text) replaceTab(history, path, { text, isDirty: false })
   }
-  // The server can only know that a tab has no unsaved changes if it has seen that text on disk, before the file is deleted.
-  const hasNewSavedText = [...history.tabs].some(([path, tab]) => !tab.isDirty && tab !== tabsBefore.get(path))
-  if (hasNewSavedText) await history.editor.listUsers()
+  await showSavedTexts(
+    history,
+    [...history.tabs].flatMap(([path, tab]) => (!tab.isDirty && tab !== tabsBefore.get(path) ? path : [])),
+  )
+}
+
+/**
+ * LSP does not say whether a tab has unsaved changes. So the server can only know it if it has seen that text on disk, before the
+ * file is deleted. In a browser, it only looks after an event, which is also what makes VS Code reload a tab.
+ */
+async function showSavedTexts({ editor, platform, latePaths }: History, paths: readonly string[]): Promise<void> {
+  const unreported = platform === 'browser' ? paths.filter(path => latePaths.includes(path)) : []
+  if (unreported.length > 0) editor.reportChanges(...unreported)
+  if (paths.length > 0) await editor.listUsers()
 }
 
 export function reportChanges(history: History, paths: readonly string[]): void {
